@@ -17,9 +17,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Converts between the index's finalized facts of the local chain and status responses. */
+/**
+ * Converts between the message index and the status responses that nodes exchange. Both hold facts:
+ * a message's sending, execution or receipt in a finalized block of the local chain.
+ */
 record LocalFacts(RsmId chain, MessageIndex index, LocalHistory history) {
-  /** Reads the response to a peer's request. Blocks on disk reads. */
+  /** Builds the response to a peer's request for a message's status. Blocks on disk reads. */
   StatusResponse read(MessageId id, boolean isForSibling, boolean predatesStart)
       throws StoreException {
     List<EntryFact> facts = index.facts(id.stream(), id.index());
@@ -33,7 +36,9 @@ record LocalFacts(RsmId chain, MessageIndex index, LocalHistory history) {
             .find(id.stream(), id.index())
             .map(it -> it.mayRepeatPayout(recovery))
             .orElse(true)) {
-      // A peer takes an execution without a delay as proof of the payment.
+      // After a rewind, this transfer may count as executed without having been paid. Report
+      // nothing, because a peer takes an execution without a delay as proof that the tokens were
+      // paid.
       return response(id, List.of(), /* isComplete= */ false);
     }
     boolean hasNoGap =
@@ -46,8 +51,9 @@ record LocalFacts(RsmId chain, MessageIndex index, LocalHistory history) {
 
   private StatusResponse readOutgoing(
       MessageId id, EntryFact sent, boolean hasNoGap, boolean isForSibling) throws StoreException {
-    // A peer takes a receipt as proof that the sender has handled the response, and so of a refund.
-    // A gap may hide that this has failed, or that the refund is delayed.
+    // A peer takes a receipt as proof that the sending contract has handled the response, and so
+    // has paid any refund. Unread blocks may hide that the handling failed or the refund is
+    // delayed, so withhold the receipt where they could change its meaning.
     MessageIndex.FinalReceipt receipt =
         index
             .finalReceipt(id.stream(), id.index())
@@ -61,7 +67,9 @@ record LocalFacts(RsmId chain, MessageIndex index, LocalHistory history) {
     long unhandledEntry = 0;
     if (receipt != null) {
       facts = isForSibling ? List.of(sent, receipt.fact()) : index.facts(id.stream(), id.index());
-      // The destination's nodes get the entry only in place of the withheld receipt.
+      // The index withholds the receipt while the sending contract has failed to handle the
+      // response. The destination's nodes are told that response's entry only in place of the
+      // withheld receipt.
       unhandledEntry = isForSibling || facts.size() == 1 ? receipt.response().orElse(0) : 0;
     }
     return new StatusResponse(
@@ -77,7 +85,10 @@ record LocalFacts(RsmId chain, MessageIndex index, LocalHistory history) {
     return new StatusResponse(id.stream(), id.index(), facts, isComplete);
   }
 
-  /** Returns whether blocks that this node cannot read may hold a fact about a message. */
+  /**
+   * Returns whether local blocks that this node cannot read, as after pruning, may hold an event
+   * that changes a message's status.
+   */
   boolean mayBeLost(MessageRecord message) {
     MessageOutcome status = message.status();
     boolean isOutgoing = message.stream().source().equals(chain);
@@ -110,7 +121,10 @@ record LocalFacts(RsmId chain, MessageIndex index, LocalHistory history) {
         && message.status().refund() != EntryFact.Refund.PAID;
   }
 
-  /** Returns whether an unreadable block may follow a message's first local event. */
+  /**
+   * Returns whether a block that this node cannot read may be at or after the message's sending or
+   * execution on the local chain.
+   */
   boolean hasLostEvents(MessageRecord message) {
     MessageOutcome status = message.status();
     MessageStage first =
@@ -119,7 +133,10 @@ record LocalFacts(RsmId chain, MessageIndex index, LocalHistory history) {
     return history.eventsSince(message.stream(), since) == LocalHistory.Events.LOST;
   }
 
-  /** Returns whether a record includes the facts that {@link #store} writes for a response. */
+  /**
+   * Returns whether a message's record already reflects a status response, that is, holds what
+   * {@link #store} writes for that response.
+   */
   boolean isShownBy(MessageRecord message, StatusResponse agreed) {
     MessageOutcome status = message.status();
     EntryFact last = agreed.facts().getLast();
@@ -138,7 +155,10 @@ record LocalFacts(RsmId chain, MessageIndex index, LocalHistory history) {
         && (status.isExecuted() || status.delay().equals(last.delay()));
   }
 
-  /** Queues the facts on which siblings agree, and returns whether the index accepted them. */
+  /**
+   * Queues for the index a status on which other nodes of the local chain agree, and returns
+   * whether the index accepted it.
+   */
   boolean store(StatusResponse agreed) {
     return index.offer(writer -> write(agreed, writer));
   }

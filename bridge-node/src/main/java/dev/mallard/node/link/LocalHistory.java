@@ -5,7 +5,10 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.stake.StreamId;
 import java.util.OptionalLong;
 
-/** Tells what the absence of a local fact from the message index proves. No method blocks. */
+/**
+ * Tells whether an event that is missing from the message index has not happened on the local
+ * chain, or may be in blocks that the index has not read. No method blocks.
+ */
 public interface LocalHistory {
   /** The history of an index without gaps. */
   LocalHistory COMPLETE =
@@ -24,17 +27,20 @@ public interface LocalHistory {
   /** Whether the index holds all finalized events of a period. */
   enum Events {
     INDEXED,
-    /** The node is still reading some of them. */
+    /** The node is still reading some of the period's events. */
     UNREAD,
-    /** The node will not read some of them from its chain. */
+    /**
+     * The node will not read some of the period's events from its chain, for example because their
+     * blocks are pruned.
+     */
     LOST
   }
 
   /**
-   * Returns whether the Inbox's counters and the gaps confirm that a message without an indexed
-   * outcome has none.
+   * Returns whether an incoming message for which the index has no outcome really has none, judging
+   * by the Inbox's counters and the blocks that the index lacks.
    *
-   * @param predatesStart whether the Inbox may have accepted it before this node started
+   * @param predatesStart whether the Inbox may have accepted the message before this node started
    */
   boolean isPending(MessageId incoming, boolean predatesStart);
 
@@ -50,6 +56,9 @@ public interface LocalHistory {
     return InboxRecovery.NONE;
   }
 
-  /** Returns the state of the events at or after a time of the local chain. */
+  /**
+   * Returns whether the index holds a stream's finalized events from a given time of the local
+   * chain onwards.
+   */
   Events eventsSince(StreamId stream, long chainMillis);
 }

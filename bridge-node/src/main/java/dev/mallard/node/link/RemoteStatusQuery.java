@@ -112,7 +112,10 @@ public final class RemoteStatusQuery implements StatusPort {
     local = new LocalFacts(topology.self().rsm(), index, history);
   }
 
-  /** Sets the longest payload whose failure the local Inbox reports without a claim ([AVM-4]). */
+  /**
+   * Sets the longest payload for which the local Inbox sends a failure response to the sending
+   * contract. The sender of a longer message must claim its cancellation instead ([AVM-4]).
+   */
   public void setAnsweredBytesMax(int bytes) {
     answeredBytesMax = bytes;
   }
@@ -169,7 +172,8 @@ public final class RemoteStatusQuery implements StatusPort {
       return false;
     }
     boolean isOutgoing = message.stream().source().equals(local.chain());
-    // The record may have been read before the response was written.
+    // The caller's record may predate the peers' response. Count the stages that the record has, so
+    // that a response which it does not show yet still counts as awaited.
     long knownFacts =
         (isOutgoing ? AT_DESTINATION : AT_SOURCE).stream().filter(message.status()::has).count();
     return !remote.wasAnswered(id, knownFacts) && !remote.hasTimedOut(id);
@@ -179,7 +183,10 @@ public final class RemoteStatusQuery implements StatusPort {
     return message.index() <= countAtStart(message.stream());
   }
 
-  /** Returns the first entry count that the local chain has reported; unlimited until then. */
+  /**
+   * Returns the stream's entry count when this node first read it from the local chain, or {@code
+   * Long.MAX_VALUE} before that read.
+   */
   private long countAtStart(StreamId stream) {
     if (!countsAtStart.containsKey(stream)) {
       local.history().count(stream).ifPresent(count -> countsAtStart.putIfAbsent(stream, count));
@@ -188,11 +195,13 @@ public final class RemoteStatusQuery implements StatusPort {
   }
 
   /**
-   * Returns whether siblings without gaps have recently reported the local facts that a record
-   * shows, so that this node's gaps hide nothing about the message.
+   * Returns whether other nodes of the local chain, with complete histories, have recently reported
+   * the same status that the record shows. If so, the blocks that this node lacks hide nothing
+   * about the message.
    */
   public boolean isConfirmedBySiblings(MessageRecord message) {
-    // The record may have been read before the siblings' facts were written.
+    // Compare the record with the other nodes' report, because the caller may have read the record
+    // before that report was written to the index.
     return siblings
         .current(new MessageId(message.stream(), message.index()))
         .filter(agreed -> local.isShownBy(message, agreed))
@@ -220,7 +229,10 @@ public final class RemoteStatusQuery implements StatusPort {
                 && !outcome.has(MessageStage.RECEIPT));
   }
 
-  /** Returns whether a release, a retry or a claim on the remote chain may change the status. */
+  /**
+   * Returns whether a transaction on the remote chain may still change the status: the release of
+   * delayed tokens, a retry, or a request for a refund.
+   */
   private boolean mayChangeRemotely(MessageRecord message) {
     RsmId chain = topology.remoteTable().rsm();
     return message.delayedOn().equals(Optional.of(chain))
@@ -229,7 +241,10 @@ public final class RemoteStatusQuery implements StatusPort {
             : awaitsHolder(message));
   }
 
-  /** Returns whether a retry or a claim on the source chain is outstanding. */
+  /**
+   * Returns whether the message waits for a user's transaction on the source chain: a retry of its
+   * response, or a request for its refund.
+   */
   private boolean awaitsHolder(MessageRecord incoming) {
     MessageOutcome outcome = incoming.status();
     boolean isOversized =
@@ -244,7 +259,8 @@ public final class RemoteStatusQuery implements StatusPort {
   }
 
   private boolean mayHaveArrived(MessageRecord outgoing) {
-    // A backfilled message lacks the stages that this node did not witness.
+    // A message that was indexed from past blocks may lack the stages that this node did not
+    // witness, so also check its bundle number and whether it predates this node's start.
     return outgoing.status().has(MessageStage.QUACKED)
         || outgoing.status().has(MessageStage.RECEIPT)
         || outgoing.sequence() <= quacked.getAsLong()
@@ -256,7 +272,8 @@ public final class RemoteStatusQuery implements StatusPort {
    * periodically.
    */
   public void retryDue() {
-    // Fix the counts as early as possible, so that new messages do not count as old.
+    // Record the streams' initial entry counts as early as possible, so that messages sent after
+    // this node's start are not taken to predate it.
     StreamId outgoing = new StreamId(local.chain(), topology.remoteTable().rsm());
     long _ = countAtStart(outgoing);
     long _ = countAtStart(outgoing.reverse());

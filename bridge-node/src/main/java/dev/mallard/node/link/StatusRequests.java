@@ -35,7 +35,10 @@ final class StatusRequests {
    */
   static final int REQUESTS_PER_SECOND_MAX = 8;
 
-  /** Queued requests leave a part of the rate to the messages that clients are reading now. */
+  /**
+   * The limit per second for requests that are sent from the queue. It leaves a part of {@link
+   * #REQUESTS_PER_SECOND_MAX} for the messages that clients are reading at that moment.
+   */
   private static final int QUEUED_PER_SECOND_MAX = 6;
 
   /** The initial timeout before a request is repeated. It doubles with each attempt. */
@@ -49,12 +52,18 @@ final class StatusRequests {
    */
   static final int EXPIRY_MILLIS = 30 * 60_000;
 
-  /** A message is unanswered after this time, and {@link #UNANSWERED_ATTEMPTS} requests. */
+  /**
+   * A message's status request counts as unanswered once this time has passed and {@link
+   * #UNANSWERED_ATTEMPTS} attempts have brought no complete response.
+   */
   static final int UNANSWERED_MILLIS = 15_000;
 
   private static final int UNANSWERED_ATTEMPTS = 3;
 
-  /** How long a complete response counts as current. */
+  /**
+   * How long an accepted status counts as up to date, if its senders have declared that their chain
+   * has finalized nothing else about the message.
+   */
   static final int CURRENT_MILLIS = 2 * TIMEOUT_MILLIS_MAX;
 
   private final ReplicaId self;
@@ -70,7 +79,10 @@ final class StatusRequests {
      */
     private final Map<ReplicaId, StatusResponse> responses = new HashMap<>();
 
-    /** The responses that {@link #onRefundReport} counts. */
+    /**
+     * Each replica's latest report of the message's refund, which {@link #onRefundReport} tallies
+     * separately from the other responses.
+     */
     private final Map<ReplicaId, StatusResponse> refundReports = new HashMap<>();
 
     /** Whether the request is sent when it is due. */
@@ -82,8 +94,8 @@ final class StatusRequests {
     private boolean needsResponse;
 
     /**
-     * Whether the message is a route's transfer, whose payout only the replicas that list the route
-     * report.
+     * Whether the message is a token route's transfer. Only the replicas that are configured with
+     * that route can report its payout.
      */
     private boolean isRoute;
 
@@ -110,11 +122,13 @@ final class StatusRequests {
   }
 
   /**
-   * Queues a request, and returns whether to send it now.
+   * Queues a request, and returns whether to send it at once.
    *
-   * @param needsResponse whether silence cannot mean that the message is pending: the asked chain
-   *     is known to have finalized a fact about it, or pruned local blocks may show that
-   * @param isRoute whether the message is known to be a listed route's transfer
+   * @param needsResponse whether a lack of reported events must not be taken to mean that the
+   *     message is pending. This applies if the asked chain is known to have finalized an event of
+   *     the message, or if pruned local blocks may show that
+   * @param isRoute whether the message is known to be a transfer of a token route that this node
+   *     lists
    */
   synchronized boolean add(MessageId message, boolean needsResponse, boolean isRoute) {
     long now = clockMillis.getAsLong();
@@ -123,7 +137,8 @@ final class StatusRequests {
     request.isRoute |= isRoute;
     request.isQueued = true;
     if (needsResponse && !request.needsResponse) {
-      // The earlier requests may have preceded the fact.
+      // Count the attempts from zero, because the earlier requests may have been sent before the
+      // asked chain had anything to report.
       request.needsResponse = true;
       request.attempts = 0;
     }
@@ -197,7 +212,8 @@ final class StatusRequests {
   }
 
   /**
-   * Returns whether a replica of the destination has seen the execution but not the route's event.
+   * Returns whether a destination replica reports a token route's transfer as executed, but reports
+   * neither the payment nor a delay of its tokens.
    */
   private static boolean lacksPayout(ReplicaId from, Request request, StatusResponse response) {
     return request.isRoute
@@ -208,13 +224,15 @@ final class StatusRequests {
   }
 
   /**
-   * Counts a response's refund and unhandled entry. They have their own tally, because replicas
-   * that agree on the facts may differ on these, as when only some of them list a route.
+   * Tallies what a response says about the message's refund, and about a failure of the sending
+   * contract to handle the outcome. These have their own tally, because replicas that agree on the
+   * other events may differ on them, as when only some are configured with a token route.
    */
   synchronized void onRefundReport(
       ReplicaId from, StatusResponse response, Predicate<StatusResponse> store) {
     Request request = requests.get(new MessageId(response.stream(), response.index()));
-    // A gap may hide a retry or a release, but nothing follows a payment.
+    // A replica that lacks blocks may have missed a retry or a release, so its report is ignored.
+    // The exception is a paid refund, which nothing can change.
     boolean isCurrent = response.isComplete() || response.refund() == Refund.PAID;
     if (request == null || !request.acceptsRefundReports || !isCurrent) {
       return;
@@ -222,7 +240,8 @@ final class StatusRequests {
     request.refundReports.put(from, response);
     if (hasQuorum(responded(request.refundReports, response::agreesOnRefund))
         && store.test(response)) {
-      // Replicas that do not list a route report no refund, and must not shut out the others.
+      // Replicas that are not configured with a token route report no refund. If they reach a
+      // quorum first, keep accepting the reports of the replicas that do read the route.
       boolean mayBeUnlisted = request.isRoute && response.refund() == Refund.NONE;
       request
           .refundReports
@@ -239,10 +258,12 @@ final class StatusRequests {
       request.stored = Optional.of(response);
       request.currentUntilMillis = Long.MIN_VALUE;
     }
-    // After an incomplete response, replicas without gaps may still report later events.
+    // Close the request only after a complete response. After an incomplete one, replicas that have
+    // read all blocks may still report later events.
     if (isComplete) {
-      // Otherwise a Byzantine replica could echo a lagging replica's outdated response.
-      // For a route, replicas that list it may still report a delayed refund.
+      // Discard the tallied responses. Otherwise a Byzantine replica could later form a quorum by
+      // echoing a lagging replica's outdated response. For a token route's transfer without a
+      // delay, stay open, because replicas that read the route may still report a delayed refund.
       boolean mayBeUnlisted = request.isRoute && response.facts().getLast().delay().isEmpty();
       request.responses.values().removeIf(other -> !mayBeUnlisted || other.agreesWith(response));
       request.acceptsResponses = mayBeUnlisted;
@@ -251,7 +272,10 @@ final class StatusRequests {
     }
   }
 
-  /** Returns whether there was a complete response, with no more facts than the caller has. */
+  /**
+   * Returns whether the replicas have given a complete response, and the accepted response has at
+   * most {@code knownFacts} events, so that the caller's record already shows them.
+   */
   synchronized boolean wasAnswered(MessageId message, long knownFacts) {
     Request request = requests.get(message);
     return request != null

@@ -134,10 +134,13 @@ public final class StoreRewinder {
         inbox.epoch());
   }
 
-  /** Deletes the facts after {@code kept}, and has the backfill read any new deliveries again. */
+  /**
+   * Deletes the message index's data about the entries after {@code kept}. If the Inbox has
+   * accepted entries since its rewind, the backfill is made to read their deliveries again.
+   */
   private void rewindIndex(StreamId incoming, long kept, InboxState inbox) {
     RewindSearch search = new RewindSearch(inbox.at().number() + 1, kept + 1);
-    // Relaying must recover even if the index has stopped.
+    // Ignore a failed write, because relaying must recover even if the message index has stopped.
     boolean _ =
         store
             .messages()

@@ -1,6 +1,7 @@
 /**
- * The parts of a link to a remote chain that need the local chain or the message index:
- * checkpoints, rewinds and message status.
+ * The parts of serving a remote chain that need the local chain or the message index: skipping
+ * pruned history by a checkpoint, rolling back after an Inbox's rewind, and exchanging message
+ * status with other nodes.
  */
 @NullMarked
 package dev.mallard.node.link;

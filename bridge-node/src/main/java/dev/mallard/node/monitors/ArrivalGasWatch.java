@@ -25,23 +25,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices when a destination's costs outgrow the arrival gas of a stream's payouts. It runs on the
- * thread of the {@link GovernanceWatch}. A shortage is only a warning: the node stays ready and
- * keeps delivering.
+ * Warns when the arrival gas, which a token transfer is given for its execution on the destination,
+ * falls short of what a payout costs there. It runs on the thread of the {@link GovernanceWatch}. A
+ * shortage is only a warning: the node stays ready and keeps delivering.
  *
- * <p>While a chain has its original costs, every default suffices, so only those costs are read.
+ * <p>The contracts' default arrival gas suffices unless a hard fork raises a chain's gas costs.
+ * Until then, only those costs are read, and not the contracts' settings.
  */
 public final class ArrivalGasWatch implements MetricSource {
   private static final Logger LOG = LoggerFactory.getLogger(ArrivalGasWatch.class);
 
-  /** While nothing is short, only one poll in this many reads the chains. */
+  /** While no contract's arrival gas is too low, only one poll in this many reads the chains. */
   private static final int POLLS_PER_READ = 5;
 
   private final RsmId local;
   private final Map<RsmId, WatchedChain> chains;
   private final List<StreamId> streams;
 
-  /** The last successful reads, which a failed one leaves in place. */
+  /**
+   * The gas that a payout needs on each chain, for each kind of contract whose default is too low.
+   * A failed read leaves the last value in place, here and in the next map.
+   */
   private final Map<RsmId, Map<Carrier.Kind, Long>> needs = new HashMap<>();
 
   private final Map<StreamId, List<Reading>> settings = new HashMap<>();
@@ -111,7 +115,10 @@ public final class ArrivalGasWatch implements MetricSource {
     }
   }
 
-  /** Returns a passing check for each stream with a reading, as a notice if any is short. */
+  /**
+   * Returns a health check for each stream whose arrival gas was read. The check always passes, but
+   * carries a warning if a contract gives its payouts too little gas.
+   */
   public List<Health> health() {
     List<Health> checks = new ArrayList<>();
     for (StreamId stream : streams) {
@@ -127,7 +134,10 @@ public final class ArrivalGasWatch implements MetricSource {
     all().forEach(reading -> write(samples, reading));
   }
 
-  /** Adds one carrier's gauges to a scrape. */
+  /**
+   * Adds two gauges to a scrape: the gas that one contract gives each payout, and the gas that a
+   * payout needs.
+   */
   public static void write(Samples samples, Reading reading) {
     Carrier carrier = reading.carrier();
     String[] labels = {

@@ -28,7 +28,10 @@ public final class CoverageWatch {
 
   private static final Duration INTERVAL_MAX = Duration.ofMinutes(5);
 
-  /** The age at which a share is withdrawn, in case the next read hangs. */
+  /**
+   * The age at which the last share that was read is reported as unknown. This matters if the next
+   * read hangs.
+   */
   private static final Duration AGE_MAX = Duration.ofMinutes(10);
 
   private static final Duration TICK = Duration.ofSeconds(1);
@@ -53,7 +56,10 @@ public final class CoverageWatch {
    */
   private record Reading(
       CoverageStatus status, Identity identity, long millis, long intervalMillis) {
-    /** Also returns true if the clock was set back, because the age is then unknown. */
+    /**
+     * Returns whether this reading is at least {@code ageMillis} old. Also returns true if the
+     * clock was set back, because the age is then unknown.
+     */
     boolean hasAge(long ageMillis, long nowMillis) {
       return nowMillis < millis || nowMillis - millis >= ageMillis;
     }

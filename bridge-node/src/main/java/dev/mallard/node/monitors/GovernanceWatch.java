@@ -38,7 +38,10 @@ public final class GovernanceWatch {
    */
   private static final Duration POLL = Duration.ofMinutes(1);
 
-  /** The poll interval while a proposal can be executed, so that it is not long shown as open. */
+  /**
+   * The shorter poll interval while a council proposal is ready for execution, so that the node
+   * soon notices when it has been executed.
+   */
   private static final Duration TICK = Duration.ofSeconds(10);
 
   private final List<ReadLimit.Read<Governance>> sources;

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks that the listed token routes are genuine. A contract's code is permanent, so a chain that
- * has passed is not read again.
+ * Checks that the token routes listed in the chain files are genuine route contracts. A contract's
+ * code is permanent, so a chain whose routes have passed is not read again.
  */
 public final class ListingWatch {
   private static final Logger LOG = LoggerFactory.getLogger(ListingWatch.class);

@@ -56,8 +56,9 @@ public final class MonitorScheduler implements AutoCloseable {
   }
 
   /**
-   * Starts a monitor whose poll returns whether it has found a change. The delay is short after the
-   * start, a change or a wake-up. Every other poll doubles it, also a failed one.
+   * Starts a monitor whose poll returns whether it has found a change. The delay between polls is
+   * short after the start, a change or a wake-up. It doubles after each poll that finds no change
+   * or fails.
    */
   public void startWithBackoff(String name, ReadLimit.Read<Boolean> poll) {
     startLoop(name, last -> poll.run() ? BACKOFF_MIN : backOff(last), MonitorScheduler::backOff);

@@ -15,9 +15,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Finds the gas of a carrier's newest payout in the bundles that a destination node retains. */
+/**
+ * Finds the gas limit of the newest payout that a TokenBridge, token route or gas pool has sent, in
+ * the bundles that a destination node retains.
+ */
 public record StoredArrivals(NodeView view) implements ArrivalGasCheck.Arrivals {
-  // Other lengths are those of a transfer with a call or of a rejection, which get more gas.
+  // The payload sizes of a plain transfer and of a gas purchase. Other sizes belong to a transfer
+  // with a call, or to a route's rejection of a transfer, which both get more gas.
   private static final int TRANSFER_BYTES = 100;
   private static final int PURCHASE_BYTES = 128;
 

@@ -22,12 +22,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Completes the message index from the records of one chain's TokenBridge in the background, so
- * that no request waits for a chain. It finds the TokenBridge, the accounts behind tickets, and the
- * ends of local delays whose blocks were pruned before the node read them.
+ * Completes the message index from the records of one Algorand TokenBridge in the background, so
+ * that no request waits for a chain. It finds the TokenBridge's address, and the sender and refund
+ * account behind each ticket, the name under which a transfer is recorded. It also finds how
+ * delayed local payouts and refunds have ended, if those blocks were pruned before the node read
+ * them.
  */
 public final class TransferWatch {
-  /** A ticket that is displaced is offered again when a client reads its message ([G-4]). */
+  /**
+   * The most transfers that wait for a look-up of their accounts ([G-4]). One that is dropped is
+   * queued again when a client reads its message.
+   */
   private static final int TICKETS_MAX = 1_024;
 
   private static final int LOOKUPS_PER_POLL = 10;
@@ -35,8 +40,8 @@ public final class TransferWatch {
   private static final Duration RETRY = Duration.ofSeconds(5);
 
   /**
-   * The open delays are compared with the TokenBridge's records once in this many polls, which is
-   * about once a minute.
+   * The index's waiting payouts and refunds are compared with the TokenBridge's records once in
+   * this many polls, which is about once a minute.
    */
   private static final int POLLS_PER_CHECK = 120;
 
@@ -47,7 +52,8 @@ public final class TransferWatch {
   private final Map<MessageId, MessageRecord> wanted = BoundedMap.fifo(TICKETS_MAX);
 
   /**
-   * The source transaction with which each ticket was looked up. Only another one can reveal more.
+   * The transfers whose accounts were looked up, each with the source transaction that was known
+   * then. A look-up is repeated only with a different transaction, which may reveal more.
    */
   private final Map<MessageId, Optional<Hash32>> done = BoundedMap.fifo(TICKETS_MAX);
 
@@ -57,8 +63,9 @@ public final class TransferWatch {
   /**
    * Creates a watch without sending a request.
    *
-   * @param checked the streams whose delays are checked. A remote chain's delays come from a quorum
-   *     of its nodes instead
+   * @param checked the streams whose delayed payouts and refunds are compared with the
+   *     TokenBridge's records. It is empty for a remote chain, whose delays a quorum of its nodes
+   *     reports instead
    */
   TransferWatch(WatchedChain feed, MessageIndex index, List<StreamId> checked) {
     this.chain = feed.id();
@@ -67,7 +74,10 @@ public final class TransferWatch {
     this.checked = List.copyOf(checked);
   }
 
-  /** Creates a watch for each feed. Call this before any message is indexed. */
+  /**
+   * Creates a watch for each of the given chains, and subscribes it to the index's transfers. Call
+   * this before any message is indexed.
+   */
   public static List<TransferWatch> attach(
       List<WatchedChain> feeds, MessageIndex index, RsmId local, List<StreamId> streams) {
     List<TransferWatch> watches = new ArrayList<>();
@@ -110,7 +120,10 @@ public final class TransferWatch {
     return wanted.keySet().stream().findFirst().map(wanted::remove);
   }
 
-  /** A failed lookup goes to the end of the queue, so that it cannot hold up the others. */
+  /**
+   * Looks up the accounts of the oldest queued transfers. A failed look-up goes to the end of the
+   * queue, so that it cannot hold up the others.
+   */
   private void lookUpOldest() throws IOException {
     for (int i = 0; i < LOOKUPS_PER_POLL; i++) {
       Optional<MessageRecord> message = take();
@@ -151,7 +164,9 @@ public final class TransferWatch {
         index.delayed(stream, /* isFinal= */ true).entrySet()) {
       long number = open.getKey();
       stateOf(new MessageId(stream, number))
-          // Nodes must report the same time, however they learned of the end.
+          // If the delay has ended, keep the stored delay and change only its state. All nodes must
+          // report the same release time, whether they learned of the end from an event or from
+          // this record.
           .map(now -> now.isOpen() ? now : open.getValue().ended(now.state()))
           .filter(now -> !now.equals(open.getValue()))
           .ifPresent(now -> index.onDelay(stream, number, now, /* isFinal= */ true));

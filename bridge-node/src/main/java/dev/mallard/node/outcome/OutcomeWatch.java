@@ -45,13 +45,22 @@ public final class OutcomeWatch {
   private static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE);
   private static final long WAIT_NANOS_MAX = Duration.ofSeconds(1).toNanos();
 
-  /** Requests earn each unit of waiting by this many units without waiting. */
+  /**
+   * Limits the time for which client requests wait for the chains: each unit of waiting must be
+   * preceded by this many units in which no request waited.
+   */
   private static final int REST_FACTOR = 4;
 
-  /** Bounds the queued notifications. A later request repeats one that is dropped. */
+  /**
+   * The most messages for which a delayed change notification is queued. If one is dropped, the
+   * next request for that message queues it again.
+   */
   private static final int QUEUED_MAX = 256;
 
-  /** A stream's comparison waits behind at most this many reads of the gateway. */
+  /**
+   * The most queued reads of the ERC-7786 gateway's results for one stream. It bounds the wait of
+   * the comparison of Inbox and Outbox, which shares their queue.
+   */
   private static final int GATEWAY_READS_MAX = 8;
 
   private static final int GATEWAY_RESULTS_MAX = 4_096;
@@ -79,7 +88,10 @@ public final class OutcomeWatch {
     /** Returns whether both chains have a configured RPC. */
     boolean canCompare();
 
-    /** Compares the stream's ends, if possible through endpoints that confirm {@code index}. */
+    /**
+     * Compares the destination's Inbox with the source's Outbox, if possible through RPC endpoints
+     * that confirm entry {@code index}.
+     */
     StreamProgress compare(long index) throws IOException;
 
     /** Returns the destination's gateway, if this node knows it. */
@@ -91,7 +103,8 @@ public final class OutcomeWatch {
   /**
    * Creates the watch without sending a request.
    *
-   * @param listener is told of the messages whose check may have another result now
+   * @param listener is notified of messages that should be checked again, because the result may
+   *     have changed
    */
   public OutcomeWatch(
       Map<StreamId, ? extends Chains> chains, Consumer<Change> listener, LongSupplier nanoClock) {
@@ -122,7 +135,10 @@ public final class OutcomeWatch {
     return entry.isProvisional() ? check.provisional() : check;
   }
 
-  /** Makes event streams read the message again, which also repeats its check. */
+  /**
+   * After a pause, makes the REST API's event streams read the message again, which also repeats
+   * its check.
+   */
   private void notifyLater(MessageRecord message) {
     Change change = new Change(message.stream(), message.index(), message.index());
     if (undecided.size() < QUEUED_MAX && undecided.add(change)) {
@@ -135,8 +151,9 @@ public final class OutcomeWatch {
   }
 
   /**
-   * Starts a read if one is due, and waits if that may make the response final. All requests
-   * together wait for a small share of one thread's time.
+   * Starts a read of the chains if one is due. If the message's outcome is finalized, it waits
+   * briefly for the result, which may make the client's response final. All requests together wait
+   * for only a small share of one thread's time.
    */
   private <T> void refresh(SharedRead<T> read, Duration pause, MessageRecord message) {
     SharedRead.Run<T> run = read.start(pause);
@@ -146,7 +163,7 @@ public final class OutcomeWatch {
     try {
       var _ = read.await(run, Duration.ofNanos(isFinalized(message) ? earned : 0));
     } catch (IOException unfinished) {
-      // The response says what is not known yet.
+      // The read has failed or is still running. The client's response says what is not known yet.
     }
     long waited = nanoClock.getAsLong() - start;
     restingSinceNanos.addAndGet(waited - REST_FACTOR * (earned - waited));
@@ -171,7 +188,8 @@ public final class OutcomeWatch {
     private volatile long genuine;
 
     /**
-     * The highest index whose own comparison has failed. An older outage excuses no later entry.
+     * The highest entry index for which a comparison of Inbox and Outbox has failed. A later entry
+     * needs a failed attempt of its own before the RPC counts as unavailable for it.
      */
     private volatile long failedUpTo;
 
@@ -203,7 +221,8 @@ public final class OutcomeWatch {
       if (hasMismatch) {
         return UNSENT;
       }
-      // Without a comparison, the validators' certificates decide.
+      // If the Inbox cannot be compared with the Outbox, accept the outcome, which rests on the
+      // validators' certificate.
       return isUnavailable ? OutcomeCheck.NONE : OutcomeCheck.NONE.provisional();
     }
 
@@ -223,7 +242,9 @@ public final class OutcomeWatch {
       if (!ends.isGenuine()) {
         long now = nanoClock.getAsLong();
         long since = mismatchSinceNanos.orElse(now);
-        // Entries that the source has never sent look like an RPC that lags, but for longer.
+        // If the Inbox has more entries than the Outbox, they are forged or the source's RPC lags.
+        // Report a divergence only once that has lasted for the grace period. Any other mismatch
+        // counts at once.
         if (ends.executed() <= ends.sent() || now - since >= GRACE.toNanos()) {
           hasDiverged = true;
         }

@@ -22,7 +22,10 @@ public final class StreamChains implements OutcomeWatch.Chains {
   private final WatchedChain destination;
   private final Optional<BridgeAddress> gateway;
 
-  /** Each pair of endpoints keeps its check, which then reads only new entries. */
+  /**
+   * The comparison of Outbox and Inbox for each pair of RPC endpoints. It is reused, so that it
+   * reads only new entries.
+   */
   private final Map<List<Deployment>, StreamCheck> checks = new HashMap<>();
 
   /**
@@ -47,7 +50,10 @@ public final class StreamChains implements OutcomeWatch.Chains {
     return source.hasEndpoints() && destination.hasEndpoints();
   }
 
-  /** An endpoint that lags or disagrees counts only if no other one confirms the entry. */
+  /**
+   * Compares the Inbox with the Outbox, and tries pairs of RPC endpoints until one confirms entry
+   * {@code index}. The result of a pair that lags or disagrees is returned only if none does.
+   */
   @Override
   public StreamProgress compare(long index) throws IOException {
     List<StreamProgress> unconfirmed = new ArrayList<>();

@@ -16,7 +16,10 @@ public final class FileLedgerProvider implements LedgerProvider {
     return Set.of("file");
   }
 
-  /** Refuses a host, because {@code file://srv/blocks.log} would open {@code /blocks.log}. */
+  /**
+   * Parses a file URL. It refuses any host but {@code localhost}, because {@code
+   * file://srv/blocks.log} would otherwise open {@code /blocks.log}.
+   */
   @Override
   public Optional<URI> parse(String url) {
     return Optional.of(URI.create(url))

@@ -5,7 +5,9 @@ import dev.mallard.picsou.internal.sign.BridgeSigner;
 import dev.mallard.stake.BridgeAddress;
 import java.util.Optional;
 
-/** Passes each call to the present {@link BridgeSigner}. */
+/**
+ * Passes each call to the current {@link BridgeSigner}, which a configuration reload can replace.
+ */
 public final class BridgeSignerView implements BridgeSigner {
   private final View<BridgeSigner> view;
 

@@ -25,8 +25,8 @@ import java.util.function.Function;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Passes each call to the present {@link ChainConnector}. The parts that it returns, such as
- * submitters, also follow a replacement of the connector.
+ * Passes each call to the current {@link ChainConnector}, which a configuration reload can replace.
+ * The objects that it returns, such as submitters, switch to the new connector too.
  */
 public final class ChainConnectorView extends ForwardingConnector {
   private final View<ChainConnector> view;

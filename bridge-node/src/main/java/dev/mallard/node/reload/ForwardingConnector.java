@@ -43,7 +43,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Passes every call to another connector, through one method if it may block and another if not.
+ * Passes every call to another connector: through {@link #request} if the call may block, and
+ * through {@link #get} otherwise.
  */
 public abstract class ForwardingConnector implements ChainConnector {
   /** Makes a call that does not block. */
@@ -52,7 +53,7 @@ public abstract class ForwardingConnector implements ChainConnector {
   /**
    * Makes a call that may block.
    *
-   * @param subject the requested data, for messages
+   * @param subject describes the requested data, for logs and error messages
    */
   protected abstract <R> R request(
       String subject, View.Call<ChainConnector, R, ChainUnavailableException> call)

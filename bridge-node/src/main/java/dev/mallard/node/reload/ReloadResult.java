@@ -8,7 +8,9 @@ import java.util.List;
  * @param lines what has changed, or why nothing has
  */
 public record ReloadResult(Outcome outcome, List<String> lines) {
-  /** Only {@link #APPLIED} changes the node. */
+  /**
+   * The result of a reload. The node's configuration is unchanged unless it is {@link #APPLIED}.
+   */
   public enum Outcome {
     APPLIED,
     INVALID,

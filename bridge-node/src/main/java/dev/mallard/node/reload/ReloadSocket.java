@@ -30,7 +30,9 @@ public final class ReloadSocket implements AutoCloseable {
   private static final String NAME = "reload.sock";
   private static final int RESPONSE_BYTES_MAX = 1 << 20;
 
-  /** Operating systems limit a socket's path to a little more than this. */
+  /**
+   * The longest socket path that is used directly. Operating systems allow only a few bytes more.
+   */
   private static final int PATH_BYTES_MAX = 100;
 
   private final Path file;
@@ -97,7 +99,10 @@ public final class ReloadSocket implements AutoCloseable {
     throw new IOException("the node gave no result: see its log");
   }
 
-  /** Reaches a folder with a long path through a temporary symbolic link. */
+  /**
+   * Passes the socket's address to {@code use}. If the path is too long for a socket address, it
+   * goes through a temporary symbolic link to the folder.
+   */
   private static void withAddress(Path folder, Use use) throws IOException {
     Path file = folder.resolve(NAME);
     if (file.toString().getBytes(StandardCharsets.UTF_8).length <= PATH_BYTES_MAX) {

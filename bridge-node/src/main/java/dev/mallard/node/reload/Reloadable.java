@@ -7,10 +7,11 @@ import java.util.List;
 /** A running node that can adopt a changed configuration. */
 public interface Reloadable {
   /**
-   * Adopts a configuration that differs from the present one in no {@code FixedSettings}.
+   * Switches to a new configuration. It must not change any setting that needs a restart; see
+   * {@code FixedSettings}.
    *
    * @return what has changed, a line each
-   * @throws IOException if the node refuses it, and so changes nothing
+   * @throws IOException if the node refuses the configuration, and so changes nothing
    */
   List<String> reload(NodeConfig next) throws IOException;
 }

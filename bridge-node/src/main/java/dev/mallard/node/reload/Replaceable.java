@@ -14,7 +14,10 @@ public final class Replaceable<T> {
   private final Consumer<T> closer;
   private volatile Generation<T> present;
 
-  /** An object, and the number of its calls in progress, plus one until it is replaced. */
+  /**
+   * An object with its reference count: the number of its calls in progress, plus one while it has
+   * not been replaced.
+   */
   private record Generation<T>(T object, AtomicInteger users) {}
 
   public Replaceable(T first, Consumer<T> closer) {

@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Passes each call to the present {@link ValidatorList}. */
+/**
+ * Passes each call to the current {@link ValidatorList}, which a configuration reload can replace.
+ */
 public final class ValidatorListView implements ValidatorList {
   private final View<ValidatorList> view;
 

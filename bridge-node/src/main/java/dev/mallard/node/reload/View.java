@@ -31,8 +31,9 @@ public interface View<P> {
   }
 
   /**
-   * Returns a view of a part, which is obtained now and once from each later object. If the present
-   * object has the part, all later ones must have it too.
+   * Returns a view of a part of the object, or empty if the object lacks that part. The getter is
+   * applied to the current object at once, and again after each replacement. If the current object
+   * has the part, all its replacements must have it too.
    */
   <Q> Optional<View<Q>> optionalPart(Function<P, Optional<Q>> getter);
 
@@ -40,6 +41,10 @@ public interface View<P> {
     return optionalPart(present -> Optional.of(getter.apply(present))).orElseThrow();
   }
 
-  /** Returns a view of this part's successor, which a later object's own part replaces. */
+  /**
+   * Returns a view of the part that the getter supplies to succeed this one, such as a new
+   * submitter after a stall. Once the whole object is replaced, that view uses the new object's own
+   * part instead.
+   */
   Optional<View<P>> successor(Function<P, Optional<P>> getter);
 }

@@ -22,15 +22,20 @@ import org.slf4j.LoggerFactory;
  * each chain's native token. Only {@link #fees} may be called from other threads.
  */
 final class Accounts {
-  /** The series of decreases of the key's balance, whatever their cause. */
+  /**
+   * The name under which each decrease of the bridge key's balance is recorded, whatever its cause.
+   */
   static final String SPENT = "spent";
 
-  /** Reading fees takes some calls for each epoch, and they change slowly. */
+  /**
+   * The interval between reads of the key's earned fees. It is long, because a read takes several
+   * RPC calls for each epoch, and the fees change slowly.
+   */
   private static final Duration FEES_INTERVAL = Duration.ofHours(4);
 
   private static final Duration RETRY_INTERVAL = Duration.ofMinutes(30);
 
-  /** The newest epochs whose fees are read. */
+  /** How many of the newest epochs are searched for the key's earned fees. */
   private static final long EPOCHS_MAX = 100;
 
   private static final Logger LOG = LoggerFactory.getLogger(Accounts.class);
@@ -41,10 +46,10 @@ final class Accounts {
   private final Map<RsmId, Fees> fees = new ConcurrentHashMap<>();
 
   /**
-   * The key's fees on a remote chain.
+   * The fees that the bridge key has earned on a remote chain.
    *
-   * @param paid what the Outbox still records of earlier claims
-   * @param claimCost the estimated cost of claiming all that is unclaimed
+   * @param paid the fees that were already withdrawn, as far as the Outbox still records them
+   * @param claimCost the estimated transaction cost of withdrawing all unclaimed fees
    */
   record Fees(BigInteger unclaimed, BigInteger paid, BigInteger claimCost) {}
 
@@ -82,7 +87,10 @@ final class Accounts {
     return daily == 0 ? OptionalDouble.empty() : OptionalDouble.of(balance.doubleValue() / daily);
   }
 
-  /** Reads the fees that are due to be read. A chain that fails has no figures until a retry. */
+  /**
+   * Reads the key's earned fees on each remote chain for which a read is due. After a failed read,
+   * that chain has no figures until a retry succeeds.
+   */
   void poll(Round round) {
     readers.forEach((remote, reader) -> {
       Duration interval = fees.containsKey(remote) ? FEES_INTERVAL : RETRY_INTERVAL;

@@ -27,7 +27,10 @@ record DailyBudget(RoutineRecords records, String kind, BigInteger limit, Instan
     return limit.signum() > 0;
   }
 
-  /** Returns the budget for less urgent work of this kind, which leaves the rest for other work. */
+  /**
+   * Returns this budget with only a percentage of its limit, for less urgent work. Both count the
+   * same spending, so the rest of the limit remains for urgent work.
+   */
   DailyBudget percent(int percent) {
     return new DailyBudget(records, kind, percentOf(limit, percent), chainTime);
   }
@@ -37,9 +40,9 @@ record DailyBudget(RoutineRecords records, String kind, BigInteger limit, Instan
   }
 
   /**
-   * Returns the budget for a payout of the TokenBridge or of a route. Each may use a percentage of
-   * the amount that the other has left, so routes cannot use up a part that is meant for the
-   * TokenBridge.
+   * Returns the budget for releasing a payout of the TokenBridge, or of a token route if {@code
+   * isRoute}. The TokenBridge and the routes may each spend {@code percent} of what the other has
+   * left of the limit. Routes therefore cannot use up a part that is meant for the TokenBridge.
    */
   RoutineWork.Budget share(int percent, boolean isRoute) {
     String routes = kind + "-routes";

@@ -18,23 +18,36 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps one outgoing stream's price near the gas prices, by this validator's votes in the council.
- * It keeps no votes of its own: each decision follows from the chains' state. Only {@link #report}
- * may be called from other threads.
+ * Keeps one outgoing stream's message price in line with both chains' gas prices, by casting this
+ * validator's votes in the council, the contract that administers the Outbox. It stores no votes:
+ * each decision follows from the chains' state. Only {@link #report} may be called from other
+ * threads.
  */
 final class PriceFollower {
   static final Duration INTERVAL = Duration.ofMinutes(15);
 
-  /** How long data may be missing before approvals are revoked. Nothing is executed meanwhile. */
+  /**
+   * How long gas prices or exchange rates may be unavailable before this validator revokes its
+   * approvals of price proposals. It sends no council transaction meanwhile.
+   */
   static final Duration GRACE = Duration.ofHours(1);
 
-  /** The part of the budget for all but revocations, so that an approval can always be revoked. */
+  /**
+   * The percentage of the budget that proposals, approvals and executions may use. The rest is left
+   * so that an approval can always be revoked.
+   */
   private static final int VOTE_BUDGET_PERCENT = 75;
 
-  /** A vote reads the whole validator set, which may have 700 members. */
+  /**
+   * The gas limit of a council transaction. It is high because a vote reads the whole validator
+   * set, which may have 700 members.
+   */
   private static final long VOTE_GAS_MAX = 6_000_000;
 
-  /** How long a backed proposal may lack a quorum before the operator is told. */
+  /**
+   * How long a proposal that this validator has approved may lack a quorum before the operator is
+   * warned.
+   */
   private static final Duration QUORUM_WAIT = Duration.ofHours(1);
 
   private static final Duration RETRY = Duration.ofMinutes(1);
@@ -59,15 +72,15 @@ final class PriceFollower {
     Ballot ballot() throws IOException;
 
     /**
-     * Returns the costs on both chains, or empty if the remote chain is under a notice. Fails if
-     * any input is missing or stale.
+     * Returns the costs on both chains, or empty if the remote chain shows an announced replacement
+     * of a validator set. Fails if any input is missing or stale.
      */
     Optional<Costs> costs(Instant now) throws IOException;
   }
 
   /**
-   * What a stream's price must cover. The needs are those of the present rules, because validators
-   * must agree, and not every chain node shows a scheduled fork.
+   * What a stream's price must cover. The gas needs include any hard fork that the chain nodes have
+   * scheduled, so that the votes do not undo a price that was raised ahead of that fork.
    */
   record Costs(BigInteger weiPerGas, GasNeeds source, GasNeeds destination) {
     Price target(PriceTerms terms) {
@@ -77,7 +90,10 @@ final class PriceFollower {
     }
   }
 
-  /** The result of the last poll, and whether the price cannot follow without an operator. */
+  /**
+   * The result of the last poll. {@code isBlocked} says that this node cannot move the price
+   * towards the gas prices, which needs an operator's attention.
+   */
   record Report(String text, boolean isBlocked) {}
 
   PriceFollower(RsmId remote, Reader reader, RoutineWork work, DailyBudget budget) {
@@ -132,7 +148,8 @@ final class PriceFollower {
       staleSince = staleSince.or(() -> Optional.of(round.now()));
       hold = String.valueOf(stale.getMessage());
     }
-    // The council is read last, so that this node is unlikely to repeat another's proposal.
+    // Read the council's proposals last, so that this node is unlikely to duplicate a proposal that
+    // another validator has made meanwhile.
     Ballot ballot = reader.ballot();
     PriceTerms terms = ballot.terms();
     Optional<Price> target =

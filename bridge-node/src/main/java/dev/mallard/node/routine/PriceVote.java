@@ -12,16 +12,27 @@ import java.util.Optional;
 
 /**
  * Chooses a validator's next council transaction for one stream's price. Validators compute
- * slightly different prices, so each backs the oldest proposal that is close to its own next step.
+ * slightly different prices, so each approves the oldest proposal that is close to the price that
+ * it would propose itself.
  */
 final class PriceVote {
-  /** A change is worth a vote, and a proposal an approval, at this difference in percent. */
+  /**
+   * Two prices count as close if they differ by at most this percentage. A change is proposed only
+   * if the current price is not close to the target, and a proposal is approved only if it is close
+   * to this validator's own.
+   */
   private static final int TOLERANCE_PERCENT = 10;
 
-  /** An approval is kept within this difference, because revoking it restarts the delay. */
+  /**
+   * An existing approval stays while the proposal is within this percentage of this validator's own
+   * price. The margin is wider because a revocation can restart the council's delay.
+   */
   private static final int KEEP_PERCENT = 20;
 
-  /** A change of up to this size is not backed, because it would use up the day's one change. */
+  /**
+   * A price change of up to this percentage is neither proposed nor approved, because it would use
+   * up the one change that is allowed each day.
+   */
   private static final int TRIVIAL_PERCENT = 5;
 
   private PriceVote() {}
@@ -35,10 +46,11 @@ final class PriceVote {
   }
 
   /**
-   * The next transaction, or with {@code NONE} the state.
+   * The next council transaction. With kind {@code NONE} nothing is sent, and the other fields only
+   * describe the current state.
    *
-   * @param proposal its proposal's number, or 0
-   * @param price the proposal's price, or else the present one
+   * @param proposal the number of the proposal concerned, or 0
+   * @param price the proposal's price, or else the current one
    */
   record Action(Kind kind, long proposal, Price price) {
     static Action on(Kind kind, Proposal proposal) {
@@ -55,7 +67,8 @@ final class PriceVote {
   static Action next(PriceTerms terms, List<Proposal> open, Optional<Price> target, Instant now) {
     PriceRange range = terms.bounds().range();
     Price present = terms.price();
-    // Only an operator backs a price outside the range. That approval stays, as the key's only one.
+    // This code never approves a price outside the Outbox's allowed range, so such an approval is
+    // the operator's. Leave it in place, and approve nothing else meanwhile.
     Optional<Proposal> manual =
         open.stream().filter(one -> one.isBacked() && !range.contains(one.price())).findFirst();
     Optional<Price> step =
@@ -88,7 +101,10 @@ final class PriceVote {
     return Action.on(isReady ? Kind.EXECUTE : Kind.NONE, best.get());
   }
 
-  /** Prefers a proposal with a quorum, and then one that validators with this step would join. */
+  /**
+   * Ranks a proposal, best first: 0 if it has a quorum, 1 if it is so close to this validator's own
+   * price {@code step} that others with that price would approve it, and 2 otherwise.
+   */
   private static int rank(Proposal proposal, Price step) {
     if (proposal.readyAt().isPresent()) {
       return 0;
@@ -109,7 +125,10 @@ final class PriceVote {
         && terms.bounds().range().step(present, price).equals(price);
   }
 
-  /** Returns whether the range keeps the price far from a target. */
+  /**
+   * Returns whether the price is far from the target, but the Outbox's allowed range lets it move
+   * only trivially closer.
+   */
   static boolean isAtEdge(PriceTerms terms, Price target) {
     Price step = terms.bounds().range().step(terms.price(), target);
     return !isClose(terms.price(), target, TOLERANCE_PERCENT)

@@ -10,31 +10,44 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Orders due payouts so that dust cannot starve the others. Not thread-safe. */
+/**
+ * Orders the delayed payouts that are due for release, so that tiny amounts (dust) cannot starve
+ * the others. Not thread-safe.
+ */
 final class ReleaseOrder {
   private static final BigInteger DUST_DIVISOR = BigInteger.valueOf(1_000);
 
   private static final int MINOR_PERCENT = 50;
 
-  /** Without a rate limit, a token whose payouts are all dust cannot be recognized. */
+  /**
+   * The percentage of the budget for payouts of tokens without a rate limit. It is below 100
+   * because there is no limit to compare amounts with, so all of such a token's payouts may be
+   * unrecognized dust.
+   */
   private static final int UNLIMITED_PERCENT = 75;
 
-  /** Routes get half of each part of the budget, because their issuers decide what is dust. */
+  /**
+   * A token route's payout may use half as much of the budget as the TokenBridge's, because a
+   * route's issuer sets the rate limit that decides which amounts count as dust.
+   */
   private static final int ROUTE_DIVISOR = 2;
 
   /**
-   * The largest payout that has been seen of each token. Only administrators and operators add
-   * tokens.
+   * The largest payout that has been seen of each token. Third parties cannot grow this map,
+   * because only administrators and operators add tokens.
    */
   private final Map<Token, BigInteger> largest = new HashMap<>();
 
-  /** When each token was last served, by the count of attempts. */
+  /** For each token, the sequence number of the last attempt to release one of its payouts. */
   private final Map<Token, Long> served = new HashMap<>();
 
   private long attempts;
   private boolean wasRouteLast = true;
 
-  /** A token in the TokenBridge or in one route. Several of them may hold the same token. */
+  /**
+   * A token together with the contract that pays it out: a token route, or else the TokenBridge.
+   * Several contracts may hold the same token.
+   */
   private record Token(Optional<BridgeAddress> route, BridgeAddress address) {
     static Token of(DelayedPayout payout) {
       return new Token(payout.route(), payout.token());
@@ -50,7 +63,7 @@ final class ReleaseOrder {
    * @param isMinor whether it waits for the others, and may use only a part of the budget
    */
   record Candidate(DelayedPayout payout, boolean isMinor) {
-    /** Returns the part of the budget that may be spent once this payout is released. */
+    /** Returns the part of the daily budget within which this payout's release must stay. */
     Part part() {
       return new Part(isRoute() ? percent() / ROUTE_DIVISOR : percent(), isRoute());
     }
@@ -97,7 +110,10 @@ final class ReleaseOrder {
     return payout.amount().multiply(DUST_DIVISOR).compareTo(scale) < 0;
   }
 
-  /** Ends the turn of a token, whether its release was sent or has failed. */
+  /**
+   * Records an attempt to release a payout, whether it was sent or has failed, so that other tokens
+   * come first next time.
+   */
   void onAttempt(DelayedPayout payout) {
     served.put(Token.of(payout), ++attempts);
     wasRouteLast = payout.route().isPresent();

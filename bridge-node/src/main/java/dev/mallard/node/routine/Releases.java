@@ -45,10 +45,16 @@ final class Releases {
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final Duration POSTPONEMENT = Duration.ofSeconds(10);
 
-  /** The interval between listings while no entry is executed: a claim can also delay a payout. */
+  /**
+   * The interval between reads of the waiting payouts while the Inbox executes no entry. They are
+   * still needed, because a user's request for a refund can also create a delayed payout.
+   */
   private static final Duration IDLE_LISTING = Duration.ofMinutes(10);
 
-  /** How long a released payout may stay listed before it is tried again, as after a reorg. */
+  /**
+   * How long a payout that was released may still appear as waiting in finalized blocks. After that
+   * the release is tried again, because a reorg may have undone it.
+   */
   private static final Duration FINALITY = Duration.ofMinutes(30);
 
   private static final String FAILURES = "failures.";
@@ -65,7 +71,10 @@ final class Releases {
   private final Map<BigInteger, Instant> dueSince = new HashMap<>();
   private final Map<Link, Instant> pausedAt = new HashMap<>();
 
-  /** When this instance first saw each payout that awaits a verifier. */
+  /**
+   * For each payout that awaits confirmation by its token route's verifier account, the time at
+   * which this instance first saw it.
+   */
   private Map<BigInteger, Instant> unconfirmedSince = Map.of();
 
   private final Map<RsmId, String> obstacles = new HashMap<>();
@@ -84,7 +93,10 @@ final class Releases {
   private volatile Map<RsmId, Report> reports = Map.of();
   private volatile boolean hasReportedAll;
 
-  /** Returns why no payout from a chain may be released now. */
+  /**
+   * Finds a reason why no payout from a remote chain may be released at present, such as a sign of
+   * forgery.
+   */
   interface Verifier {
     Optional<String> objection(RsmId remote, ChainHeads heads) throws IOException;
   }
@@ -120,7 +132,10 @@ final class Releases {
     }
   }
 
-  /** The payouts that one pause concerns: those of a remote chain in the TokenBridge or a route. */
+  /**
+   * The scope of a pause: the payouts from one remote chain, in one token route or else in the
+   * TokenBridge.
+   */
   private record Link(Optional<BridgeAddress> route, RsmId remote) {
     static Link of(DelayedPayout payout) {
       return new Link(payout.route(), payout.remote());
@@ -142,8 +157,9 @@ final class Releases {
   }
 
   /**
-   * Returns whether all of the TokenBridge's payouts have been read once. Until then, the reports
-   * count too few. Routes do not count, because a faulty one would hide all reports.
+   * Returns whether all of the TokenBridge's waiting payouts have been read once. Until then,
+   * {@link #reports} counts too few. It does not wait for the token routes, because one faulty
+   * route would then keep all reports from being shown.
    */
   boolean hasReportedAll() {
     return hasReportedAll;
@@ -296,7 +312,10 @@ final class Releases {
     return false;
   }
 
-  /** A rest ends early if the chain's time moves far back. */
+  /**
+   * Returns whether attempts are suspended until the given time. The suspension ends early if the
+   * chain's time moves far back.
+   */
   private static boolean isResting(Instant until, Round round) {
     return round.now().isBefore(until) && !round.isPast(until, IDLE_LISTING);
   }
@@ -340,7 +359,11 @@ final class Releases {
     return true;
   }
 
-  /** A release is simulated at the newest block, which on an idle chain may predate its time. */
+  /**
+   * Makes an idle chain produce a block, by sending an empty transaction. A release is first
+   * simulated at the newest block, and would fail there if that block predates the payout's release
+   * time.
+   */
   private void askForBlock(RoutineWork.Budget allowed, Round round) throws IOException {
     if (round.isPast(blockAskedAt, MINUTE)) {
       blockAskedAt = round.now();
@@ -362,7 +385,8 @@ final class Releases {
     String why = "payout " + name + " cannot be released: " + Printable.of(reason);
     obstacles.put(payout.remote(), why);
     if (failures(payout, after) >= FAILURES_MAX) {
-      // Commands take a route's payout by its transfer's ID.
+      // The command identifies a token route's payout by its transfer's message id, which is not
+      // known here, so the advice shows the placeholder ID.
       LOG.warn(
           "{}. This node no longer tries; `mallard release {}` does",
           why,

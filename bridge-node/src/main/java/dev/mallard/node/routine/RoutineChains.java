@@ -31,7 +31,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads what routine work needs of the local and remote contracts, with its own clients. */
+/**
+ * Reads the contract data that price votes and fee accounting need from the local and remote
+ * chains, with its own RPC clients.
+ */
 final class RoutineChains implements AutoCloseable {
   /** The age beyond which a chain's newest block says nothing about its present gas price. */
   private static final Duration BLOCK_AGE_MAX = Duration.ofHours(1);
@@ -129,7 +132,10 @@ final class RoutineChains implements AutoCloseable {
     return answer.usableValue(feed, now, settings.feedAgeMax());
   }
 
-  /** One endpoint's state of a chain's side of a connection. */
+  /**
+   * What one RPC endpoint reports of its chain: the gas price, the gas needs, and whether a
+   * replacement of a validator set is announced on the connection.
+   */
   private record Side(BigInteger gasPrice, GasNeeds needs, boolean isUnderNotice) {}
 
   private static Side side(Deployment chain, RsmId other, Instant now) throws IOException {
@@ -148,8 +154,10 @@ final class RoutineChains implements AutoCloseable {
   }
 
   /**
-   * Returns the median gas price of all endpoints, given the responses of more than half. The
-   * responses only bound it, and a minority can move either bound, so the bounds must be close.
+   * Returns the median gas price of all endpoints, given the responses of more than half of them.
+   * The missing responses could be anything, so only a lower and an upper bound on the median are
+   * known. A minority of endpoints can move either bound, so this fails unless the bounds are
+   * close.
    */
   static BigInteger median(List<BigInteger> responses, int endpoints) throws IOException {
     List<BigInteger> sorted = responses.stream().sorted().toList();
@@ -163,7 +171,10 @@ final class RoutineChains implements AutoCloseable {
     return high;
   }
 
-  /** Returns the needs that more than half of all endpoints report. */
+  /**
+   * Returns the gas needs that more than half of all endpoints report, and fails if there is no
+   * such majority.
+   */
   static GasNeeds agreed(List<GasNeeds> responses, int endpoints) throws IOException {
     return responses.stream()
         .filter(needs -> 2 * Collections.frequency(responses, needs) > endpoints)
@@ -206,7 +217,10 @@ final class RoutineChains implements AutoCloseable {
       });
     }
 
-    /** Takes the median of the remote endpoints, of which more than half must respond. */
+    /**
+     * Returns the costs that the price must cover. The remote gas price is the median of the remote
+     * RPC endpoints, of which more than half must respond.
+     */
     @Override
     public Optional<PriceFollower.Costs> costs(Instant chainTime) throws IOException {
       if (!isLocatable) {

@@ -23,15 +23,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The durable state of routine work: named numbers, and amounts with their times, in one text file.
- * Every change reads the file again and replaces it atomically, so an instance that is being closed
- * cannot undo the changes of its successor. Thread-safe.
+ * The durable state of payout releases and price votes, in one text file: named numbers, and named
+ * series of timestamped amounts. Every change reads the file again and replaces it atomically, so
+ * an instance that a reload is closing cannot undo the changes of its successor. Thread-safe.
  */
 final class RoutineRecords {
   /** The longest period over which amounts are summed. */
   static final Duration WEEK = Duration.ofDays(7);
 
-  /** The series with one amount for each time that the file was found damaged. */
+  /** The name of the series that records each time at which the file was found damaged. */
   static final String DAMAGE = "damage";
 
   private static final Logger LOG = LoggerFactory.getLogger(RoutineRecords.class);
@@ -49,7 +49,10 @@ final class RoutineRecords {
     this.file = dataFolder.resolve("routine.txt");
   }
 
-  /** The file's content at one time. An amount's name is its series, an at sign and its time. */
+  /**
+   * The file's content at one time. A timestamped amount is stored under the name {@code
+   * SERIES@SECONDS}.
+   */
   static final class State {
     private final NavigableMap<String, BigInteger> numbers = new TreeMap<>();
     private final long now;
@@ -71,7 +74,10 @@ final class RoutineRecords {
       return Optional.ofNullable(numbers.put(name, number));
     }
 
-    /** Removes the numbers whose name is the prefix and a subject that is not among those kept. */
+    /**
+     * Removes each number whose name is {@code prefix} followed by a suffix that is not in {@code
+     * kept}.
+     */
     void retain(String prefix, Set<String> kept) {
       numbers
           .keySet()
@@ -108,7 +114,10 @@ final class RoutineRecords {
       numbers.put(series + "@" + now, total);
     }
 
-    /** Takes an amount back from the newest ones. */
+    /**
+     * Subtracts an amount from a series, starting with its newest entries, as when a charged cost
+     * was not spent.
+     */
     void subtract(String series, BigInteger amount) {
       BigInteger left = amount;
       for (Map.Entry<String, BigInteger> entry : amounts(series).descendingMap().entrySet()) {
@@ -119,8 +128,9 @@ final class RoutineRecords {
     }
 
     /**
-     * Drops old amounts, but keeps each series' newest ones, which a false time must not erase. An
-     * amount from the future counts as new, so that it expires in its period.
+     * Drops amounts that are older than a week. Each series keeps its newest ones regardless, so
+     * that a wrong chain time cannot erase them. An amount that is dated in the future gets the
+     * current time, so that it expires after the normal period.
      */
     private void expire() {
       for (String name : List.copyOf(numbers.keySet())) {

@@ -35,12 +35,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does a node's routine work, and reports what is coming. It keeps its durable state in the data
- * folder, so it can be closed and built again from another configuration. Releases have their own
- * monitor, because the other work reads remote chains, which may be slow.
+ * Runs a node's routine work: it releases due payouts, votes on message prices, and reports waiting
+ * payouts and how long the node's funds will last. It keeps its durable state in the data folder,
+ * so it can be closed and built again from another configuration. Releases have their own monitor,
+ * because the other work reads remote chains, which may be slow.
  */
 public final class RoutineService implements MetricSource, AutoCloseable {
-  /** The interval between polls that need no request unless work is due. */
+  /**
+   * The interval between polls while no work is in progress. It can be short, because such a poll
+   * sends no request unless work is due.
+   */
   private static final Duration IDLE = Duration.ofSeconds(3);
 
   /** The wait after a failed poll. */
@@ -150,7 +154,9 @@ public final class RoutineService implements MetricSource, AutoCloseable {
             .flatMap(stream ->
                 Stream.of(
                     stream.executedFinal(),
-                    // Pending entries are executed in any order, and in any block ([AVM-3]).
+                    // On Algorand, accepted entries are executed later, in any order and in any
+                    // block ([AVM-3]). While some are waiting, every finalized block therefore
+                    // counts as progress.
                     stream.acceptedCount() > stream.executedCount()
                         ? heads.finalized().ref().number()
                         : 0))
@@ -195,7 +201,10 @@ public final class RoutineService implements MetricSource, AutoCloseable {
     return isBusy;
   }
 
-  /** Returns a check for each stream with delayed payouts, and for each price that is followed. */
+  /**
+   * Returns a health check for each stream with delayed payouts, and for each stream on whose
+   * message price this node votes.
+   */
   public List<NodeStatus.Health> health() {
     RsmId own = config.chain().id();
     List<NodeStatus.Health> checks = new ArrayList<>();

@@ -28,7 +28,10 @@ record StreamVerifier(ChainConnector chain, NodeView view) {
   private static final Set<Governance.Kind> RECOVERY =
       Set.of(Governance.Kind.REPLACEMENT, Governance.Kind.REWIND);
 
-  /** Returns why no payout from a chain may be released now. */
+  /**
+   * Returns why no payout from a remote chain may be released at present, or empty if this node has
+   * verified everything that the Inbox has accepted from it.
+   */
   Optional<String> objection(RsmId remote, ChainHeads heads) throws IOException {
     StreamId incoming = new StreamId(remote, chain.rsm());
     Optional<String> sign = forgerySign(incoming, view.status(), view.governance());
@@ -53,7 +56,11 @@ record StreamVerifier(ChainConnector chain, NodeView view) {
     return Optional.empty();
   }
 
-  /** The reverse stream counts too, because a forged transfer can provoke a genuine refund. */
+  /**
+   * Returns a reason to distrust a stream's payouts, such as a failing forgery check, a halt or a
+   * recovery in progress. The reverse stream's checks count too, because a forged transfer can
+   * provoke a genuine refund.
+   */
   static Optional<String> forgerySign(
       StreamId incoming, NodeStatus status, List<GovernanceStatus> governance) {
     if (status.destinations().stream().noneMatch(served -> served.stream().equals(incoming))) {

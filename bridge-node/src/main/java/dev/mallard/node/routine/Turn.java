@@ -14,7 +14,10 @@ import java.time.Instant;
 record Turn(int index, int validators) {
   static final long TURN_SECONDS = 30;
 
-  /** The end of a turn, in which a transaction might still be pending when the next one begins. */
+  /**
+   * The last seconds of each turn, in which no validator owns a task. A transaction sent then might
+   * still be pending when the next validator's turn begins.
+   */
   private static final long HAND_OVER_SECONDS = 5;
 
   boolean isValidator() {

@@ -37,8 +37,8 @@ public record CoverageStatus(
   }
 
   /**
-   * Returns this status without its amounts. The source remains, because a registry cannot change
-   * it.
+   * Returns this status without its stake amounts, because they are out of date. The source of the
+   * validators' weights, such as bonds, is retained, because a registry cannot change it.
    */
   public CoverageStatus outdated(String newReason, String newFailure) {
     return new CoverageStatus(

@@ -53,7 +53,10 @@ public enum HealthCode implements FindingCode {
   CONNECTOR("connector"),
   SERVICE("service");
 
-  /** The check's name without its subject. Codes with one name are states of the same check. */
+  /**
+   * The check's name without the chain or stream that it concerns. Codes that share a name are
+   * different states of the same check.
+   */
   private final String component;
 
   HealthCode(String component) {

@@ -23,7 +23,10 @@ public record HealthId(
     return result(Severity.WARNING, detail, remedy);
   }
 
-  /** Returns a result that passes whatever the finding is, as a notice unless the finding is OK. */
+  /**
+   * Returns a passing result with the finding's text. It carries a warning unless the finding's
+   * severity is OK.
+   */
   public Health advising(Finding found) {
     Severity severity = found.severity() == Severity.OK ? Severity.OK : Severity.WARNING;
     return result(severity, found.detail(), found.remedy());

@@ -23,11 +23,11 @@ public record IndexStatus(List<StreamIndex> streams) {
 
   /** Why the index lacks a part of the history. */
   public enum Reason {
-    /** The node is still reading it. */
+    /** The node is still reading the missing part. */
     NOT_READ("not-read"),
-    /** No source has it. */
+    /** No source, such as an RPC endpoint or a peer, has the missing part. */
     PRUNED("pruned"),
-    /** It is older than the history that the node keeps. */
+    /** The missing part is older than the history that the node is configured to keep. */
     NOT_KEPT("not-kept");
 
     private final String label;

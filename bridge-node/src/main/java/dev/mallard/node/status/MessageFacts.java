@@ -40,15 +40,27 @@ public record MessageFacts(
     TRANSFER,
     /** The source chain is told of this message's outcome. */
     EXPECTS_RECEIPT,
-    /** The execution is old, and the source's nodes do not report the receipt. */
+    /**
+     * The message was executed long ago, and the source's nodes do not report its receipt, so this
+     * node has stopped waiting for it.
+     */
     RECEIPT_ABANDONED,
-    /** A reorg can still remove the deciding delivery, receipt, retry or end of a delay. */
+    /**
+     * The delivery, receipt, retry or end of a delay that decides the status is in an unfinalized
+     * block, so a reorg can still remove it.
+     */
     UNFINALIZED,
     /** The Inbox keeps the message for a retry if it fails. */
     KEPT,
-    /** The sender learns of a failure only through a claim ([AVM-4]). */
+    /**
+     * The payload is too long for an Algorand Inbox to return in a response, so the sender learns
+     * of a failure only by claiming the message's cancellation ([AVM-4]).
+     */
     REPORTED_BY_CLAIM,
-    /** The transfer is a listed route's, which refunds it only after a rejection. */
+    /**
+     * The transfer was sent by a token route that this node lists. A route refunds a transfer only
+     * after the destination has recorded that it will never pay it.
+     */
     ROUTE,
     /** The sending contract failed to handle the response. */
     RESPONSE_FAILED,
@@ -58,11 +70,19 @@ public record MessageFacts(
     REFUND_DELAYED,
     /** The source's finalized blocks show a paid refund. */
     REFUND_PAID,
-    /** The execution is known, but not what became of the payout. */
+    /**
+     * The transfer is known to be executed, but not whether its tokens were paid out or delayed.
+     */
     PAYOUT_UNSEEN,
-    /** The Inbox's outcome may not be the message's result. The destination's gap says why. */
+    /**
+     * The outcome that the Inbox recorded may not be the message's result, for example because the
+     * entry may be forged. {@link MessageGaps#destination} says why.
+     */
     OUTCOME_IN_DOUBT,
-    /** A check of the outcome is outstanding, or its deciding block is not finalized. */
+    /**
+     * The status may still change: this node has not finished checking the outcome on the chains,
+     * or the block that decides it is not finalized.
+     */
     PROVISIONAL,
     /** The ERC-7786 gateway stores the message, because its application has failed. */
     APPLICATION_FAILED
@@ -115,7 +135,10 @@ public record MessageFacts(
             isSource && progress.has(MessageStage.RECEIPT) && hasResponse && !isResponseSeen);
   }
 
-  /** Completes a route's delay from its refund, which nodes report separately. */
+  /**
+   * Derives the delay of a token route's transfer from the state of its refund, which nodes report
+   * separately from the delay.
+   */
   private static Delay withRefund(Delay delay, MessageOutcome progress) {
     if (progress.refund() == Refund.NONE || progress.outcome().isEmpty()) {
       return delay;
@@ -139,7 +162,8 @@ public record MessageFacts(
   public MessageFacts merge(MessageFacts other) {
     boolean hasRun = isExecuted() || other.isExecuted(); // A retry supersedes the failure.
     Set<Delay> delays = EnumSet.of(delay, other.delay);
-    // A payout's cancellation is final, whereas a cancelled refund can be delayed again.
+    // The observers may disagree. A payout's cancellation is final, so it wins. A cancelled refund
+    // can be delayed again, so there an open delay wins.
     boolean isDelayedAgain = !hasRun && delays.equals(EnumSet.of(Delay.OPEN, Delay.CANCELLED));
     boolean isPayoutCancelled = hasRun && delays.contains(Delay.CANCELLED);
     Delay latest = isPayoutCancelled ? Delay.CANCELLED : Collections.max(delays);

@@ -15,7 +15,10 @@ public record MessageGaps(Optional<Unknown> source, Optional<Unknown> destinatio
           IndexStatus.Reason.NOT_READ,
           "the Inbox has accepted the message, and the node is waiting for its outcome");
 
-  /** It shares its reason with silent remote nodes, so that released clients stop waiting. */
+  /**
+   * The gap for a transfer of a token route that this node does not list. It reuses the reason code
+   * for silent remote nodes, which already makes clients of earlier releases stop waiting.
+   */
   private static final Unknown UNLISTED =
       new Unknown(
           Unknown.REMOTE_SILENT.reason(),
@@ -54,7 +57,8 @@ public record MessageGaps(Optional<Unknown> source, Optional<Unknown> destinatio
       return NONE; // Its block is not finalized, so it cannot have been relayed.
     }
     if (local.isPresent()) {
-      // The gap may hide the receipt, but the destination's nodes can still supply the outcome.
+      // The blocks that this node lacks may hide the receipt, but the destination's nodes can still
+      // supply the outcome.
       boolean canRemoteTell = !peers.isRemoteSilent() && !local.get().resolvesItself();
       return new MessageGaps(local, canRemoteTell ? Optional.of(Unknown.REMOTE_ASKED) : local);
     }
@@ -70,14 +74,16 @@ public record MessageGaps(Optional<Unknown> source, Optional<Unknown> destinatio
     if (index.isPresent() && index.get().missingEntry(message.index()).isEmpty()) {
       local = Optional.empty(); // No finalized block has its delivery, so no gap concerns it.
     } else if (index.isPresent() && progress.outcome().isEmpty()) {
-      // The Inbox's counter proves that a settled entry has an outcome. An entry that is only
-      // accepted may have one too ([AVM-4]), but it usually gets it in a block still to come.
+      // If the Inbox's counter shows that this entry has an outcome, the node has just not read it
+      // yet. An entry beyond that counter may have one too ([AVM-4]), but usually gets it in a
+      // future block.
       local =
           message.index() <= index.get().settled()
               ? local.or(() -> Optional.of(Unknown.of(IndexStatus.Reason.NOT_READ)))
               : local.map(gap -> gap.resolvesItself() ? gap : UNSETTLED);
     }
-    // Every response of the source's nodes includes the stage SENT.
+    // Every response of the source's nodes includes the stage SENT, so without that stage they have
+    // not responded yet.
     Optional<Unknown> remote =
         peers.isRemoteSilent()
             ? Optional.of(Unknown.REMOTE_SILENT)
@@ -91,7 +97,8 @@ public record MessageGaps(Optional<Unknown> source, Optional<Unknown> destinatio
       MessageStage since,
       Optional<IndexStatus.StreamIndex> index,
       NodeView.PeerReports peers) {
-    // Only a local block's time can be compared with a gap's; other clocks may be ahead.
+    // Gaps are dated by local block timestamps, so use the stage's time only if it is one too.
+    // Another clock may be ahead, which would hide a gap.
     long millis = progress.isBlockTime(since) ? progress.times().getOrDefault(since, 0L) : 0;
     return index
         .filter(_ -> !peers.isConfirmedLocally())

@@ -71,7 +71,8 @@ public record MessageReader(NodeView view, boolean isPublic) {
         index.streams().stream()
             .filter(stream -> query.stream().map(stream.stream()::equals).orElse(true))
             .flatMap(stream -> gapsIn(stream, query))
-            // Messages that are too old to be kept would follow the last page.
+            // Messages that are too old for the index to keep would come after the last page of
+            // results, so only that page reports them as missing.
             .filter(reason -> reason != Reason.NOT_KEPT || page.next().isEmpty())
             .min(Comparator.naturalOrder())
             .map(Unknown::of)
@@ -144,7 +145,8 @@ public record MessageReader(NodeView view, boolean isPublic) {
       MessageRecord message, OutcomeCheck check, MessageGaps gaps, TokenBridgeGaps bridges) {
     return check
         .gap()
-        // The nodes that were asked may stay silent.
+        // If the check waits for the destination's nodes, prefer the destination's gap, which says
+        // whether those nodes have stayed silent.
         .map(gap -> gap.equals(Unknown.REMOTE_ASKED) ? gaps.destination().orElse(gap) : gap)
         .or(() -> bridges.of(message, gaps));
   }
@@ -163,7 +165,8 @@ public record MessageReader(NodeView view, boolean isPublic) {
     return switch (message.status().finality()) {
       case FINALIZED -> false;
       case UNFINALIZED -> true;
-      // If the block can never be read again, the earlier release's record stands.
+      // An earlier release stored this result without its block number. Wait until the block is
+      // read again, or accept the result as final if the block can never be read.
       case UNRECORDED -> localGap.map(Unknown::resolvesItself).orElse(true);
     };
   }

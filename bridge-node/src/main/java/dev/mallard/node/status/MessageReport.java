@@ -35,7 +35,8 @@ public record MessageReport(
     if (stream.kind() == Wait.Kind.NODE && !verdict.isFinal()) {
       waiting = stream;
     } else if (verdict.status() == MessageStatus.UNKNOWN) {
-      // Any other wait may have ended long ago.
+      // The status is unknown, so report only a wait for the remote nodes' response. Any other wait
+      // that the stored data suggests may have ended long ago.
       waiting =
           verdict
               .unknown()

@@ -13,12 +13,14 @@ import java.util.Optional;
  * They depend on no clock: a missing fact stays missing, however old the message is.
  */
 public record MessageVerdict(MessageFacts facts, MessageGaps gaps) {
-  /** The result of a transfer's claim. */
+  /**
+   * The result of a claim, which is a user's request to refund a transfer that was not paid out.
+   */
   public enum Claim {
     DELAYED,
     REFUNDED;
 
-    /** Returns the value of {@code transfer.claim}. */
+    /** Returns this result as it appears in the JSON field {@code transfer.claim}. */
     public String word() {
       return name().toLowerCase(Locale.ROOT);
     }
@@ -29,7 +31,10 @@ public record MessageVerdict(MessageFacts facts, MessageGaps gaps) {
     return statusGap().isPresent() ? MessageStatus.UNKNOWN : lastKnownStatus();
   }
 
-  /** Returns why the status is unknown, or else why the fate of the response is. */
+  /**
+   * Returns why the status is unknown. If the status is known, returns why it is unknown whether
+   * the source has received and handled the outcome. Empty if neither is in doubt.
+   */
   public Optional<Unknown> unknown() {
     if (facts.has(Flag.UNFINALIZED)) {
       return statusGap(); // Clients accept a status as settled if only the response is unknown.
@@ -41,8 +46,9 @@ public record MessageVerdict(MessageFacts facts, MessageGaps gaps) {
   }
 
   /**
-   * Returns the known result of a claim, if the status alone would call for one, or if the transfer
-   * is a route's.
+   * Returns the known result of a request for the transfer's refund. It is present only if the
+   * transfer was cancelled, has failed or has expired, or if a token route has refunded it or
+   * delayed its refund.
    */
   public Optional<Claim> claim() {
     boolean isRouteRefund =
@@ -54,8 +60,9 @@ public record MessageVerdict(MessageFacts facts, MessageGaps gaps) {
     if (facts.has(Flag.REFUND_PAID)) {
       return Optional.of(Claim.REFUNDED);
     }
-    // A gap may hide the refund's release or cancellation. While a refund's cancellation is not
-    // finalized, the finalized delay is still that of the cancelled refund.
+    // Report a delayed refund only if the source's data is complete and finalized. Unread blocks
+    // may hide the refund's release or cancellation, and until a cancellation is finalized, the
+    // finalized blocks still show the refund as delayed.
     return facts.has(Flag.REFUND_DELAYED) && gaps.source().isEmpty() && !facts.has(Flag.UNFINALIZED)
         ? Optional.of(Claim.DELAYED)
         : Optional.empty();
@@ -156,8 +163,9 @@ public record MessageVerdict(MessageFacts facts, MessageGaps gaps) {
   }
 
   /**
-   * Returns whether the Inbox has processed the message with any outcome, its receipt has arrived
-   * if one is expected, no tokens are delayed, and no response to a failure needs a retry.
+   * Returns whether the message needs nothing further: the Inbox has processed it with any outcome,
+   * and its receipt has arrived if one is expected. Also, no tokens are delayed, and no response to
+   * a failure needs a retry.
    */
   public boolean isSettled() {
     return (facts.has(MessageStage.EXECUTED) || facts.has(MessageStage.RECEIPT))

@@ -60,7 +60,10 @@ public interface NodeView {
     return CoverageStatus.UNREAD;
   }
 
-  /** Returns how the families of the node's chains affect what is shown of them. */
+  /**
+   * Returns the properties of the node's chains that affect how they are shown, such as their
+   * address notation and currency.
+   */
   default BridgeTraits traits() {
     return BridgeTraits.DEFAULT;
   }
@@ -74,7 +77,8 @@ public interface NodeView {
   }
 
   /**
-   * Returns what the index lacks for want of a TokenBridge. Call it before {@link #indexStatus}.
+   * Returns the streams whose token transfers the index may misreport, because it learned a
+   * TokenBridge's address late. Call it before {@link #indexStatus}.
    */
   default TokenBridgeGaps tokenBridgeGaps() {
     return TokenBridgeGaps.NONE;

@@ -95,8 +95,9 @@ public record PeerSide(
   }
 
   /**
-   * Replaces the check of a running stream by a notice if one of the sides blocks that stream. It
-   * does not fail, because the {@code peers} checks decide readiness.
+   * Replaces a running stream's health check by a warning, if this node reaches too few validators
+   * of either chain to certify or acknowledge that stream's bundles. The check still passes,
+   * because the {@code peers} checks decide readiness.
    */
   public static NodeStatus.Health withQuorum(NodeStatus.Health check, List<PeerSide> sides) {
     if (!check.is(HealthCode.STREAM)) {

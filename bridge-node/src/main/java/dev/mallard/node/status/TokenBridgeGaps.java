@@ -30,7 +30,10 @@ public record TokenBridgeGaps(
     reread = Set.copyOf(reread);
   }
 
-  /** Returns why the fate of any tokens of a message with an outcome is unknown. */
+  /**
+   * Returns why it is unknown whether a message's tokens were paid out or refunded, if a late
+   * TokenBridge address is the cause. The message must have an outcome.
+   */
   Optional<Unknown> of(MessageRecord message, MessageGaps gaps) {
     boolean isTransfer = message.transfer().isPresent();
     boolean mayBeTransfer =

@@ -7,7 +7,10 @@ package dev.mallard.node.status;
  * @param detail the explanation, which the public may see
  */
 public record Unknown(String reason, String detail) {
-  /** The reason of a stream whose ends disagree. No other node's answer overrides it. */
+  /**
+   * The reason code for a stream whose Inbox has entries that this node does not find in the
+   * source's Outbox. No other node's answer overrides it.
+   */
   public static final String DIVERGED_REASON = "diverged";
 
   /** The other chain's nodes have not responded yet. */
@@ -19,11 +22,17 @@ public record Unknown(String reason, String detail) {
   public static final Unknown REMOTE_SILENT =
       new Unknown("remote", "the other chain's nodes do not report the message's status");
 
-  /** It shares its reason with silent remote nodes, so that released clients stop waiting too. */
+  /**
+   * The node does not serve the message's stream. This reuses the reason code of {@link
+   * #REMOTE_SILENT}, which already makes clients of earlier releases stop waiting.
+   */
   public static final Unknown NOT_SERVED =
       new Unknown("remote", "this node does not serve that route, and sees none of its messages");
 
-  /** Returns a gap with its own explanation. */
+  /**
+   * Returns an instance for missing history in the index, with the given explanation instead of the
+   * standard one.
+   */
   public static Unknown of(IndexStatus.Reason reason, String detail) {
     return new Unknown(reason.label(), detail);
   }

@@ -16,7 +16,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * A node's data folder: a {@link JournalFolder} with a message index, and perhaps an old format.
+ * A node's data folder: a {@link JournalFolder} whose database also holds the message index.
+ * Opening it migrates a database of an older format.
  */
 final class StoreFolder {
   private final Path folder;
@@ -55,7 +56,10 @@ final class StoreFolder {
     return database;
   }
 
-  /** Deletes the message index of an existing store, whatever its key. */
+  /**
+   * Deletes the message index of an existing store, without checking to which bridge key the store
+   * belongs.
+   */
   void clearIndex() throws IOException {
     try (StoreDatabase database = journal.openForAnyKey()) {
       IndexColumns.clear(database);

@@ -38,7 +38,10 @@ public final class FollowerThread implements AutoCloseable {
     thread.start();
   }
 
-  /** Makes the next poll begin as after a start, with a connector that is new. */
+  /**
+   * Subscribes to the new connector's new-head notifications, and triggers a poll that discards the
+   * follower's caches, as a restart would.
+   */
   public void onConnectorReplaced() {
     chain.onHeadHint(this::onNewHead);
     follower.rebuild();

@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Decides when a part has stalled, and when to rebuild it. It is a pure state machine, with no
+ * Decides when a node's follower, submitter or signer has stalled, and when to rebuild that part.
+ * The limit is how long the part may go without progress. This is a pure state machine, with no
  * clock, thread or I/O.
  *
  * <p>If a rebuild does not end the stall, the next follows after twice the limit. The interval then
@@ -17,10 +18,13 @@ import java.util.Optional;
  * the intervals are 10, 20, 40 and then 60 minutes.
  */
 final class StallTimer {
-  /** Work is stalled only after this many attempts, however long they took. */
+  /**
+   * Work that stays undone counts as stalled only after at least this many attempts, however long
+   * they took.
+   */
   static final int ATTEMPTS_MIN = 3;
 
-  /** A stall is reported for this fraction of the limit before the part is rebuilt. */
+  /** A stall is reported for the time limit divided by this number before the part is rebuilt. */
   private static final int NOTICE_DIVISOR = 5;
 
   /** The longest back-off between rebuilds, as a multiple of the limit. */
@@ -36,8 +40,9 @@ final class StallTimer {
   private long returns;
 
   /**
-   * Whether a rebuild has abandoned a call, and none has returned since. It also ends for a part
-   * that is idle once the limit has passed again.
+   * Whether a rebuild has abandoned a call, and no call has returned since, so that the stall is
+   * still reported. It is also cleared if the part has no call in progress once the time limit has
+   * passed again.
    */
   private boolean isUnproven;
 
@@ -46,7 +51,8 @@ final class StallTimer {
   private long stalledLastMillis;
 
   /**
-   * Something that a part waits for. It has made progress if it is no longer equal.
+   * Something that a part waits for. Any change of a field between two observations counts as
+   * progress.
    *
    * @param call the number of the call that has not returned, or 0 for work that calls leave undone
    * @param allowanceMillis how long the call may take in addition to the limit
@@ -109,7 +115,10 @@ final class StallTimer {
     return waits.stream().anyMatch(wait -> wait.call() > 0);
   }
 
-  /** The time of an attempt counts only once it has failed: a slow one may still succeed. */
+  /**
+   * Returns whether a wait has exceeded the time limit. For undone work, the time counts only up to
+   * the end of the last attempt, because a slow attempt in progress may still succeed.
+   */
   private boolean isOverdue(Wait wait, Start start, long nowMillis) {
     return wait.call() > 0
         ? nowMillis - start.millis() >= limitMillis + wait.allowanceMillis()

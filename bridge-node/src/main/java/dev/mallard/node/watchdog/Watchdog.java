@@ -83,7 +83,10 @@ public final class Watchdog {
     return limitMillis > 0;
   }
 
-  /** A part keeps its back-off and its abandoned calls when the streams restart after a rewind. */
+  /**
+   * Returns the watched part with the given health check, and creates it on first use. A part thus
+   * keeps its back-off and its abandoned calls when the streams restart after a rewind.
+   */
   private WatchedPart part(HealthId check) {
     return parts.computeIfAbsent(
         check.component(), _ -> new WatchedPart(check, limitMillis, threads));

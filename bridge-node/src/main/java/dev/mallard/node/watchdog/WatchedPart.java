@@ -49,11 +49,16 @@ final class WatchedPart {
     /** Returns how often the part has finished trying to do its work. */
     long attempts();
 
-    /** Ensures that later calls begin as after a start. */
+    /**
+     * Resets the part, so that its later calls begin with fresh state, as after the node's start.
+     */
     void rebuild();
   }
 
-  /** A blocking call, or its outcome. */
+  /**
+   * A blocking call. The same type holds a finished call's outcome, and then returns its result or
+   * throws its exception.
+   */
   interface Work<T> extends Fence.Request<T, ChainUnavailableException> {}
 
   private static final class Call<T> {
@@ -91,9 +96,10 @@ final class WatchedPart {
   }
 
   /**
-   * Runs a blocking call, and waits until it ends or is abandoned. An interrupt is passed on to it.
+   * Runs a blocking call on another thread, and waits until it ends or is abandoned. An interrupt
+   * of the caller is passed on to that thread.
    *
-   * @param what completes "it waits for …"
+   * @param what the awaited thing, such as "a signature", for logs and health checks
    */
   <T> T call(String what, Work<T> work) throws ChainUnavailableException {
     Call<T> call = start(what, work);
@@ -139,7 +145,8 @@ final class WatchedPart {
       current = subject;
     }
     if (current != null) {
-      // The subject may take its connector's locks, so it is asked outside this object's.
+      // The subject's methods may take its connector's locks, so call them without holding this
+      // object's lock.
       long attempts = current.attempts();
       onObserved(current, current.waits(), attempts, nowMillis);
     }
@@ -164,7 +171,11 @@ final class WatchedPart {
     }
   }
 
-  /** Fences the calls first, and releases their callers last, so that they find the new state. */
+  /**
+   * Abandons the calls in progress and resets the part. It first closes the calls' {@link Fence}s,
+   * so that they send no further request. It wakes their callers last, so that the callers find the
+   * reset state.
+   */
   private void rebuild(Subject current) {
     List<Call<?>> stuck = List.copyOf(running);
     running.clear();

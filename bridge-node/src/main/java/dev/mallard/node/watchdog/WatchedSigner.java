@@ -24,7 +24,10 @@ final class WatchedSigner implements BridgeSigner, WatchedPart.Subject {
   private final AtomicLong successes = new AtomicLong();
   private volatile BridgeSigner client;
 
-  /** Kept here, so that a new client does not look healthy before it has signed. */
+  /**
+   * Why the last call failed, if it did. It is stored here and not in the signer's client, so that
+   * a rebuilt client does not look healthy before a call has succeeded.
+   */
   private volatile Optional<String> failure = Optional.empty();
 
   WatchedSigner(WatchedPart part, BridgeSigner client, Watchdog.KeyOpener opener) {
@@ -91,7 +94,10 @@ final class WatchedSigner implements BridgeSigner, WatchedPart.Subject {
     return attempts.get();
   }
 
-  /** Keeps the old client if no new one can be opened. */
+  /**
+   * Replaces the remote signer's client with a new one, or keeps the old client if no new one can
+   * be opened.
+   */
   @Override
   public void rebuild() {
     try {

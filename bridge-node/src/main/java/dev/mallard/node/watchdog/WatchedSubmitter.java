@@ -17,9 +17,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A stream's submitter under watch. It makes no progress while its calls fail, or while its
- * deliveries are neither mined nor refused and the Inbox stands still. A refusal by the Inbox, as
- * during a pause, or a lack of funds is the chain's verdict, which no rebuild changes.
+ * A stream's delivery submitter, as the watchdog observes it. It makes no progress while its calls
+ * fail, or while its deliveries are neither mined nor refused and the Inbox stands still. A refusal
+ * by the Inbox, as during a pause, or a lack of funds is not a stall, because no rebuild would
+ * change it.
  *
  * <p>A fee at its configured bound, a missing quorum, and a fault of the chain or of the signer are
  * no stall either.

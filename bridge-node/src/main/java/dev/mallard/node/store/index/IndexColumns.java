@@ -65,7 +65,7 @@ public final class IndexColumns {
 
   /**
    * Maps each message's arrival number (its position in the order of indexing) to its key in {@link
-   * #MESSAGE}. {@link RowMigration} empties it.
+   * #MESSAGE}. Only releases up to 0.2.0 write it, and {@link RowMigration} empties it.
    */
   public static final Family ARRIVAL = new Family("message_arrival", Size.SMALL);
 
@@ -77,7 +77,10 @@ public final class IndexColumns {
    */
   public static final Family TRANSACTION = new Family("message_transaction", Size.SMALL);
 
-  /** Lists the keys of {@link #MESSAGE} by account. {@link RowMigration} empties it. */
+  /**
+   * Lists the keys of {@link #MESSAGE} by account. Only releases up to 0.2.0 write it, and {@link
+   * RowMigration} empties it.
+   */
   public static final Family SENDER = new Family("message_sender", Size.SMALL);
 
   /**

@@ -16,7 +16,8 @@ public record IndexObserver(MessageIndex index) implements StreamObserver {
     long first = header.firstIndex();
     long last = header.lastIndex();
     long epoch = header.epoch().number();
-    // The backfill adds refused entries, but no stage of stored ones, so they are queued together.
+    // Queue the entries and their stages as one update. If the queue refuses it, the backfill adds
+    // the missing entries later, but it would not add stages to entries that are already stored.
     boolean _ =
         index.offer(facts -> {
           facts.onEntries(

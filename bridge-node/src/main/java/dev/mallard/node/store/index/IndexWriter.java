@@ -16,8 +16,9 @@ import org.apache.tuweni.bytes.Bytes;
  */
 public interface IndexWriter {
   /**
-   * Returns a writer for the events of a finalized block. Its number decides between two reports
-   * about one message: the earliest receipt wins, and the latest change of a delay.
+   * Returns a writer for the events of a finalized block. The block's number decides between two
+   * reports about one message: of two receipts the earlier wins, and of two changes to a delayed
+   * payout the later.
    */
   default IndexWriter inBlock(long number) {
     return this;
@@ -139,14 +140,14 @@ public interface IndexWriter {
   default void onRewound(StreamId stream, long count, boolean isIncoming) {}
 
   /**
-   * Records the sender and the refund's owner of a transfer with a ticket, as far as they are
-   * known.
+   * Records the full sender and refund accounts of a transfer from Algorand, as far as they are
+   * known. Its payload holds only the name of the TokenBridge's record of them.
    */
   default void onAccounts(StreamId stream, long index, TransferAccounts accounts) {}
 
   /**
    * Indexes consecutive entries that fill a gap. They are listed and pruned by their age. Entries
-   * that are stored already, or lie below {@link Coverage#floor}, are skipped.
+   * that are stored already, or lie below {@code Coverage.floor}, are skipped.
    *
    * @param chainMillis the time of the block that sent or delivered them, or 0 if it is unknown. It
    *     only orders the messages, and records no stage
@@ -161,27 +162,36 @@ public interface IndexWriter {
     onEntries(stream, sequence, epoch, entries, transactions);
   }
 
-  /** Adds the transfers of consecutive entries to those of them that are stored without one. */
+  /**
+   * Parses the token transfers of consecutive entries, and adds them to the stored messages that
+   * lack theirs.
+   */
   default void onTransfers(StreamId stream, List<OutboxEntry> entries) {}
 
-  /** Makes all blocks of a stream a gap again. The facts from them stay. */
+  /**
+   * Marks all blocks as unread for a stream, so that the backfill reads their events again. The
+   * data that was already stored from them stays.
+   */
   default void onBlocksUnread(StreamId stream) {}
 
   /**
-   * Records that a delay was released or cancelled. The index finds its message, in either
-   * direction of {@code stream}, even if {@link #onDelay} follows only later.
+   * Records that a delayed payout or refund was released or cancelled. The index finds the message
+   * by the delay's id, in either direction of {@code stream}, even if {@link #onDelay} reports the
+   * delay only later.
    */
   default void onDelayEnded(StreamId stream, long id, TransferDelay.State end, boolean isFinal) {}
 
   /**
-   * Records that the events of finalized blocks, inclusive, were applied. It belongs in the same
-   * {@link MessageIndex#offer} as their facts, so that neither is stored without the other.
+   * Records that the events of an inclusive range of finalized blocks were applied. Call it in the
+   * same {@link MessageIndex#offer} that reports those events, so that the events and this record
+   * are stored together or not at all.
    */
   default void onBlocksRead(StreamId stream, long firstBlock, long lastBlock) {}
 
   /**
-   * Stores a reader's progress record, or deletes it if it is empty. A rewind, a rebuild and a
-   * longer history setting delete it too.
+   * Stores a named record in which a background task, such as the backfill, saves its progress, or
+   * deletes the record if it is empty. A rewind, a rebuild of the index and a longer history
+   * setting delete it too.
    */
   default void onProgress(StreamId stream, String name, Bytes record) {}
 }

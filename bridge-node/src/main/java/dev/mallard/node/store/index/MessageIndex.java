@@ -129,22 +129,31 @@ public interface MessageIndex extends IndexWriter {
    */
   default void setChangeListener(Consumer<List<Change>> listener) {}
 
-  /** Tells that listener of a change in what the node knows about messages outside the index. */
+  /**
+   * Notifies the {@linkplain #setChangeListener change listener} that the messages' status may have
+   * changed, for a reason that the index does not store.
+   */
   default void reportChange(Change change) {}
 
   /**
-   * Announces that {@link #onTokenBridge} will name a chain's TokenBridge. Transfers that are
-   * indexed before then show as such from then on.
+   * Announces that {@link #onTokenBridge} will supply the address of a chain's TokenBridge.
+   * Transfers that are indexed before that call show as transfers once it is made.
    */
   default void expectTokenBridge(RsmId chain) {}
 
-  /** Names a chain's TokenBridge, unless one is configured. */
+  /**
+   * Sets the address of a chain's TokenBridge, unless the index already has one, as from the
+   * configuration.
+   */
   default void onTokenBridge(RsmId chain, BridgeAddress bridge) {}
 
   /** Like {@link #onTokenBridge}, but replaces an earlier address. */
   default void setTokenBridge(RsmId chain, BridgeAddress bridge) {}
 
-  /** Replaces a chain's listed token routes. Stored transfers of other routes no longer show. */
+  /**
+   * Replaces the list of a chain's token routes. The stored messages of a route that is not in the
+   * list are shown without their transfers.
+   */
   default void setRoutes(RsmId chain, List<BridgeAddress> routes) {}
 
   /**
@@ -156,8 +165,8 @@ public interface MessageIndex extends IndexWriter {
   }
 
   /**
-   * Sets a listener for each transfer with a ticket and an unknown sender, when it is added or
-   * read. It must not block.
+   * Sets a listener that is called when a transfer from Algorand whose full sender account is
+   * unknown is added or read; see {@link MessageRecord#ticket}. It must not block.
    */
   default void setTicketListener(Consumer<MessageRecord> listener) {}
 

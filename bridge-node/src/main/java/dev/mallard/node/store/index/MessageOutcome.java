@@ -46,11 +46,17 @@ public record MessageOutcome(
   /** The state of a message for which no stage is known. */
   public static final MessageOutcome UNKNOWN = reached(Map.of());
 
-  /** The state of the local blocks with the deciding delivery, receipt, retry and delay. */
+  /**
+   * Whether the local blocks that decide a message's result are finalized: those with its delivery,
+   * receipt, retry and delayed payout or refund.
+   */
   public enum Finality {
-    /** All of them are finalized, or there is none. */
+    /** All local blocks that decide the result are finalized, or there is no such block. */
     FINALIZED,
-    /** An earlier release has stored a fact without its block, and has not seen it finalized. */
+    /**
+     * An earlier release has stored the deciding event without its block number, and did not see
+     * that block finalized.
+     */
     UNRECORDED,
     UNFINALIZED
   }

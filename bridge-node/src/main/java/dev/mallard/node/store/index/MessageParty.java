@@ -32,7 +32,11 @@ public record MessageParty(Bytes account, Role role) {
         || (message.ticket().isPresent() && senders.contains(TransferAccounts.prefix(account)));
   }
 
-  /** The sender of a transfer with a ticket is known by the prefix of its address. */
+  /**
+   * Returns the addresses that count as the message's sender. A transfer from Algorand holds only
+   * the first 12 bytes of its sender's address, in its {@link MessageRecord#ticket ticket}, so that
+   * prefix is returned.
+   */
   private static List<Bytes> senders(MessageRecord message) {
     return message
         .ticket()

@@ -41,7 +41,10 @@ public record MessageRecord(
     TransferAccounts accounts,
     Route route) {
 
-  /** The listing of the token route that has sent a transfer. */
+  /**
+   * Whether a message is a token route's transfer, and whether this node's chain files list that
+   * route.
+   */
   public enum Route {
     /** The message is no route's transfer, as far as this node knows. */
     NONE,
@@ -98,8 +101,9 @@ public record MessageRecord(
   }
 
   /**
-   * Returns the name of the source's record of a transfer, which an application sends in place of
-   * the refund address ([AVM-6]).
+   * Returns the ticket of a transfer from Algorand, or empty for other messages. A ticket names the
+   * source TokenBridge's record of the transfer, and takes the place of the refund address in the
+   * payload ([AVM-6]).
    */
   public Optional<BridgeAddress> ticket() {
     return transfer
@@ -185,7 +189,8 @@ public record MessageRecord(
 
   /**
    * Returns whether a TokenBridge's transfer counts as executed without a recorded payout, and may
-   * have been repeated after a rewind. The Inbox then skips it, so the tokens may still be unpaid.
+   * have been delivered a second time after a rewind. The Inbox does not call the TokenBridge for
+   * such a repeat, so the tokens may still be unpaid.
    */
   public boolean mayRepeatPayout(InboxRecovery recovery) {
     return recovery.mayRepeat(index)
@@ -195,7 +200,10 @@ public record MessageRecord(
         && status.delay().isEmpty();
   }
 
-  /** Returns whether the delayed tokens were cancelled, and no refund is known to be paid. */
+  /**
+   * Returns whether the transfer's delayed payout or refund was cancelled, and no refund is known
+   * to be paid, so that a user must still request one.
+   */
   public boolean awaitsClaim() {
     return status.refund() != Refund.PAID
         && status

@@ -20,26 +20,32 @@ import org.apache.tuweni.bytes.Bytes;
  * @param start the first message's position; the others follow it
  */
 record MessageRun(Position start, List<MessageRecord> messages) {
-  /** Bounds the size of a record, and so the cost of reading one message. Part of the format. */
+  /**
+   * The most messages in one record. It bounds the record's size, and so the cost of reading one
+   * message. It is part of the storage format.
+   */
   static final int MESSAGES_MAX = 64;
 
   private static final int VERSION = 1;
 
   /**
-   * The arrival number in the record of a backfilled run, whose position has a row of its own.
-   * Release 0.3.0 finds such messages by id, and never confuses them with live ones.
+   * The placeholder that backfilled messages store in place of an arrival number (position in
+   * indexing order). Their real {@link Position} is in a separate row. With this value, release
+   * 0.3.0 finds such messages by id, and never confuses them with those indexed as they arrived.
    */
   private static final long NO_ARRIVAL = -(1L << 40);
 
-  // Each message begins with these bits. An absent sender or recipient is that of the previous one.
+  // Each encoded message begins with a byte of these flags. If its sender or recipient is absent,
+  // it is the same as in the previous message.
   private static final int HAS_SENDER = 1;
   private static final int HAS_RECIPIENT = 2;
   private static final int HAS_TRANSACTION = 4;
   private static final int HAS_TRANSFER = 8;
 
   /**
-   * A route's transfer is in a row of its own. Release 0.4.0 ignores this bit and that row; after a
-   * rollback it would otherwise take a receipt for a refund.
+   * Marks a token route's transfer, which is stored in a separate row. Release 0.4.0 ignores this
+   * bit and that row. After a rollback it would otherwise treat the transfer as the TokenBridge's,
+   * and take the receipt of a failure as proof of a refund.
    */
   private static final int HAS_ROUTE_TRANSFER = 16;
 
@@ -152,7 +158,10 @@ record MessageRun(Position start, List<MessageRecord> messages) {
     return messages.stream().anyMatch(MessageRecord::isOfListedRoute);
   }
 
-  /** Returns the row with the transfers that {@link #encode} leaves out. */
+  /**
+   * Encodes the separate row that holds the token routes' transfers, which {@link #encode} leaves
+   * out.
+   */
   byte[] encodeRouteTransfers(RecordWriter out) {
     out.begin(VERSION);
     for (MessageRecord message : messages) {

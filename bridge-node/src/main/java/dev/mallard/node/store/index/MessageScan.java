@@ -23,15 +23,19 @@ import java.util.function.Predicate;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Lists the candidates of one search, newest first. It merges the look-up rows of the query's terms
- * with the newest runs, which have no such rows yet.
+ * Lists the messages that may match one search, newest first. It finds most through the look-up
+ * rows of the query's {@link Term}s. The newest {@link MessageRun}s have no such rows yet, so it
+ * scans those directly and merges the results.
  */
 final class MessageScan {
   private final StoreDatabase database;
   private final RunTable runs;
   private final List<Source> sources = new ArrayList<>();
 
-  /** A message and its position. A stream's own listing uses the index as the position. */
+  /**
+   * A message and its position in the search order. In a search of one stream, the message's index
+   * serves as the position.
+   */
   record Hit(Position position, MessageRecord message) {}
 
   /** Returns the newest message before a position. The positions of successive calls descend. */
@@ -39,12 +43,14 @@ final class MessageScan {
     Optional<Hit> before(Position position) throws StoreException;
   }
 
-  /** Returns the newest run that begins before a position. */
+  /** Returns the newest {@link MessageRun} that begins before a position. */
   private interface Runs {
     Optional<MessageRun> before(Position position) throws StoreException;
   }
 
-  /** Lists the matching messages of runs, and reads each run once. */
+  /**
+   * Lists the matching messages of successive {@link MessageRun}s, and reads each run only once.
+   */
   private static final class RunSource implements Source {
     private final Runs runs;
     private final Predicate<MessageRecord> filter;
@@ -81,7 +87,10 @@ final class MessageScan {
     this.runs = new RunTable(database);
   }
 
-  /** Returns the terms under which a run is listed. */
+  /**
+   * Returns the search terms, such as accounts and transactions, for which a run of messages gets
+   * look-up rows.
+   */
   static Set<Term> termsOf(MessageRun run) {
     Set<Term> terms = new HashSet<>();
     run.messages().forEach(message -> terms.addAll(termsOf(message)));
@@ -107,7 +116,7 @@ final class MessageScan {
     return terms;
   }
 
-  /** Adds every message. */
+  /** Adds all stored messages to this scan's candidates. */
   MessageScan all() throws StoreException {
     Totals totals = Totals.read(database);
     sources.add(
@@ -118,7 +127,7 @@ final class MessageScan {
     return this;
   }
 
-  /** Adds a stream's messages, by index. */
+  /** Adds a stream's messages to this scan's candidates, ordered by their index. */
   MessageScan stream(StreamId stream) {
     sources.add(
         new RunSource(
@@ -132,7 +141,7 @@ final class MessageScan {
     return this;
   }
 
-  /** Adds the messages with any of the terms. */
+  /** Adds the messages that have any of the given search terms to this scan's candidates. */
   MessageScan matching(List<Term> terms) throws StoreException {
     Totals totals = Totals.read(database);
     Predicate<MessageRecord> filter = message -> !Collections.disjoint(terms, termsOf(message));
@@ -165,7 +174,8 @@ final class MessageScan {
   }
 
   private void addListed(Term term, Totals totals, Predicate<MessageRecord> filter) {
-    // The lower bound skips the tombstones of pruned runs.
+    // Start at the oldest retained position, so that the scan skips RocksDB's tombstones of pruned
+    // rows.
     Position from = Position.live(totals.backfilled() > 0 ? 0 : totals.oldest());
     sources.add(new RunSource(before -> runs.listedBefore(term, from, before), filter));
   }

@@ -95,9 +95,9 @@ final class MessageSearch {
   }
 
   /**
-   * Removes the transfer from a message whose route is not listed, or whose application may not be
-   * the TokenBridge. While that is unknown, as after a restart, a stored delay or refund owner
-   * proves the transfer.
+   * Returns a stored message without its transfer if the sender is an unlisted token route, or an
+   * Algorand application that may not be the TokenBridge. While the TokenBridge's address is
+   * unknown, as after a restart, a stored delay or refund account proves that the transfer is real.
    */
   private MessageRecord confirmed(MessageRecord stored, StageTable stages) throws StoreException {
     if (stored.ticket().isEmpty() || bridges.isSenderOf(stored)) {
@@ -236,7 +236,8 @@ final class MessageSearch {
     Optional<TransferDelay> delay =
         delay(stored, isExecuted, isExecuted ? executed : receipt, stages);
     boolean isSource = stream.source().equals(local);
-    // A receipt that the sender has not asked for adds nothing to the destination's report.
+    // The receipt's finality matters only if the sender asked for a receipt, or the destination's
+    // nodes have not reported the execution. Otherwise the receipt adds nothing to their report.
     boolean needsReceipt =
         executed.isEmpty()
             || stored.has(OutboxEntry.RECEIPT)
@@ -249,7 +250,8 @@ final class MessageSearch {
     if (receipt.isPresent()) {
       unhandled = unhandledResponse(stream, index, stages);
     } else if (!isSource && outcome.isPresent() && !isExecuted) {
-      // The source's nodes withhold the receipt until the retry, so a receipt supersedes this note.
+      // The source's nodes may have reported that the sending contract failed to handle the
+      // response. They withhold the receipt until the retry, so a receipt ends that report.
       unhandled =
           Optional.of(stages.refundNote(stream, index).unhandledEntry())
               .filter(entry -> entry != 0)
@@ -278,7 +280,8 @@ final class MessageSearch {
   }
 
   /**
-   * Returns the finalized state of a refund. On the source, any local delay is that of a refund.
+   * Returns the finalized state of a transfer's refund. On the source chain, a delay of the
+   * transfer's tokens can only be that of its refund, so the state can follow from the delay.
    */
   Refund refund(StreamId stream, long index, StageTable stages) throws StoreException {
     Refund noted = stages.refundNote(stream, index).refund();
@@ -340,7 +343,7 @@ final class MessageSearch {
     StreamId stream = stored.stream();
     long index = stored.index();
     Map<MessageStage, StageRange> found = new EnumMap<>(MessageStage.class);
-    // Remote nodes report only finalized blocks.
+    // Remote nodes report only finalized blocks, so a stage that they reported counts as finalized.
     MessageStage remote =
         stream.source().equals(local) ? MessageStage.EXECUTED : MessageStage.RECEIPT;
     stages
@@ -385,14 +388,14 @@ final class MessageSearch {
     RsmId holder = isExecuted ? stored.stream().destination() : stored.stream().source();
     Optional<TransferDelay> reported =
         payer.flatMap(StageRange::delay).filter(delay -> belongsTo(stored, holder, delay));
-    // On the source, an executed transfer can only have the delayed refund of a claim. Its release
-    // must not be taken for the payout.
+    // On the source chain, an executed transfer's delay is that of a refund after a cancelled
+    // payout. Ignore it, so that the refund's release is not taken for the payout.
     return isExecuted && stored.stream().source().equals(local)
         ? reported
         : localDelay(stored, stages).or(() -> reported);
   }
 
-  /** Returns whether a delay on a chain is from the message's own contract there. */
+  /** Returns whether a delayed payout or refund is held by the message's contract on a chain. */
   private static boolean belongsTo(MessageRecord message, RsmId chain, TransferDelay delay) {
     return switch (message.route()) {
       case NONE -> !delay.isOfRoute();
@@ -402,8 +405,9 @@ final class MessageSearch {
   }
 
   /**
-   * Releases up to 0.3.0 store a response as a receipt for one message, without a block number, and
-   * mark it only if it needs a retry. Their refunds must stay known if the chain has pruned them.
+   * Returns whether a release up to 0.3.0 has recorded the message's response as handled. Those
+   * releases store a response as a receipt for one message, without a block number, and mark it
+   * only if it needs a retry. Their refunds must stay known even if the chain has pruned them.
    */
   private static boolean wasHandledBeforeUpgrade(StreamId stream, long index, StageTable stages)
       throws StoreException {
@@ -420,9 +424,9 @@ final class MessageSearch {
   }
 
   /**
-   * Returns whether a failure's response needs a retry, or may be in a block that is not read yet.
-   * A receipt without a block number is from an earlier release or from other nodes, which apply
-   * the response first.
+   * Returns whether the response to a failed message needs a retry, or may be in a block that is
+   * not read yet. A receipt without a block number rules out the latter: it comes from an earlier
+   * release or from other nodes, and those record the response before the receipt.
    */
   private boolean isResponseOpen(StreamId stream, long index, StageRange receipt, StageTable stages)
       throws StoreException {
@@ -500,13 +504,15 @@ final class MessageSearch {
     Optional<Hash32> transaction =
         runs.find(stream, index)
             .flatMap(MessageRecord::sourceTransaction)
-            // Siblings may have reported it. For an incoming message, it is no local fact.
+            // Other local nodes may have reported the source transaction. Use it only for an
+            // outgoing message, because an incoming one was not sent on this chain.
             .or(() ->
                 sent.filter(_ -> stream.source().equals(local)).flatMap(StageRange::transaction));
     if (sent.isEmpty() || transaction.isEmpty()) {
       return List.of();
     }
-    // Nodes of 0.5.0 omit the delayed refund of a claim, and peers accept only equal reports.
+    // Leave out the delayed refund of an executed transfer, which follows a cancelled payout. Nodes
+    // of release 0.5.0 omit it, and peers accept a status only from equal reports.
     boolean isExecuted =
         receipt.flatMap(block -> block.outcome(index)).equals(Optional.of(Outcome.EXECUTED));
     Optional<TransferDelay> refund = delay.filter(_ -> !isExecuted);
@@ -534,7 +540,8 @@ final class MessageSearch {
                 .filter(entry -> entry != 0)
                 .findAny();
     Optional<TransferDelay> delay = finalDelay(stream, index, stages);
-    // Without a response, the revert data is from remote nodes, which not every sibling has asked.
+    // Report revert data only from a response on the local chain. Other revert data came from
+    // remote nodes, which not every local node has asked, so the local nodes' reports would differ.
     Optional<Bytes> reason = stages.finalReason(stream, index).filter(_ -> response.isPresent());
     return fact(receipt, receipt.transaction(), receipt.outcome(index), reason, delay)
         .findAny()
@@ -552,10 +559,7 @@ final class MessageSearch {
         .map(tx -> new EntryFact(tx, seconds, outcome, reason.orElse(Bytes.EMPTY), delay));
   }
 
-  /**
-   * Returns a stream's transfers that are still delayed, by message index. At most the newest
-   * {@code scanMax} are returned.
-   */
+  /** Returns a stream's newest {@code scanMax} transfers that are still delayed, by index. */
   Map<Long, TransferDelay> delayed(StreamId stream, boolean isFinal) throws StoreException {
     return newest(
         new StageTable.StreamKind(stream, isFinal ? StageTable.FINAL_DELAY : StageTable.DELAY),

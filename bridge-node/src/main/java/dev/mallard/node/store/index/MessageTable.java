@@ -30,7 +30,10 @@ final class MessageTable implements AutoCloseable {
    */
   private static final int SLACK_DIVISOR = 1_024;
 
-  /** Replaces {@link #SLACK_DIVISOR} while {@link WritePacer} allows work to be deferred. */
+  /**
+   * The smaller divisor that replaces {@link #SLACK_DIVISOR} under heavy load, while {@link
+   * WritePacer} allows work to be deferred. The index is then pruned less often, in larger steps.
+   */
   private static final int DEFERRED_SLACK_DIVISOR = 8;
 
   private final StoreDatabase database;
@@ -114,8 +117,9 @@ final class MessageTable implements AutoCloseable {
   }
 
   /**
-   * Orders a group. Changes to entries may write the batch, so they precede the facts, which must
-   * share one. Progress comes last, so that a refused fact leaves a gap.
+   * Returns an update's rank in the order in which a group is applied. Changes to entries may write
+   * out the pending batch, so they precede the events, which must all be in one batch. Progress
+   * records come last, so that if an event is refused, its blocks still count as unread.
    */
   private static int phase(MessageUpdate update) {
     return switch (update) {
@@ -126,7 +130,8 @@ final class MessageTable implements AutoCloseable {
   }
 
   /**
-   * Writes the pending changes without fsync, then does one step of pruning and of look-up rows.
+   * Writes the pending changes without fsync. Then it prunes some old messages if the index is too
+   * large, and adds look-up rows for some messages that lack them.
    */
   void flush(boolean mayDefer) throws StoreException {
     batch.write();
@@ -184,7 +189,8 @@ final class MessageTable implements AutoCloseable {
   private void prune() throws StoreException {
     Map<StreamId, Long> kept = new HashMap<>();
     for (StreamId stream : runs.prune(Math.min(PRUNING_STEP, runs.retained() - messagesMax))) {
-      // Blocks are read only once, so their facts must stay for entries that are still missing.
+      // Do not prune the stored events of entries that the backfill has yet to add. Blocks are read
+      // only once, so those events would not be restored.
       boolean hasBlocks =
           !coverage.current(stream).blocks().isEmpty()
               || !coverage.current(stream.reverse()).blocks().isEmpty();

@@ -71,13 +71,16 @@ sealed interface MessageUpdate {
   /** See {@link IndexWriter#onTransfers}. */
   record Transfers(List<MessageRecord> messages) implements MessageUpdate {}
 
-  /** Replaces a reader's progress record. */
+  /**
+   * Replaces the record in which a background task saves its progress; see {@link
+   * IndexWriter#onProgress}.
+   */
   record Progress(StreamId stream, String name, Bytes record) implements MessageUpdate {}
 
-  /** Records a delay on the local chain. */
+  /** Records that a payout or refund is delayed on the local chain. */
   record Delay(DelayTable.Delayed delayed, boolean isFinal) implements MessageUpdate {}
 
-  /** Records the end of a delay on the local chain. */
+  /** Records that a delayed payout or refund on the local chain was released or cancelled. */
   record DelayEnd(StreamId stream, long id, DelayTable.End end, boolean isFinal)
       implements MessageUpdate {}
 
@@ -161,7 +164,8 @@ sealed interface MessageUpdate {
       if (!recipient.equals(entry.recipient())) {
         recipient = account(entry.recipient());
       }
-      // Reading a message checks the listing, so an unlisted route's transfer is stored alike.
+      // A message that looks like a token route's transfer is stored as one even if the route is
+      // not listed. Whether it is listed is checked when the message is read.
       boolean isRoute =
           bridges.isRouteTransfer(stream, sender, entry.payload().size())
               || (!isTransfer && TokenTransfer.hasRouteForm(stream.source(), entry));

@@ -110,7 +110,8 @@ public final class RocksMessageIndex extends UpdateWriter implements MessageInde
   @Override
   public boolean write(Consumer<IndexWriter> facts) {
     MessageUpdate.Group group = collect(facts);
-    // Each caller waits for its group, which bounds the groups that bypass the queue's limit.
+    // This bypasses the queue's limit. The queue still stays bounded, because each caller waits
+    // until its own group of updates is written.
     if (!thread.withLock(() -> !thread.isClosing() && queue.add(group))) {
       return false;
     }

@@ -22,9 +22,10 @@ import org.slf4j.LoggerFactory;
  * step adds its runs and deletes its rows of {@link IndexColumns#ARRIVAL} in one batch, so the next
  * start continues after a crash.
  *
- * <p>Messages keep their arrival numbers, and so cursors stay valid. Those that were indexed during
- * a rollback follow the existing runs instead, and replace messages with the same index. A message
- * whose row cannot be decoded is skipped.
+ * <p>Messages keep their arrival numbers (positions in indexing order), so clients' pagination
+ * tokens stay valid. Messages that were indexed while the node was rolled back to such a release
+ * follow the existing runs instead, and replace messages with the same index. A message whose row
+ * cannot be decoded is skipped.
  */
 final class RowMigration {
   static final int STEP_MESSAGES = 2_048;
@@ -128,7 +129,8 @@ final class RowMigration {
           }
           long arrival = StoreKeys.numberAtEnd(row.key());
           next = arrival + 1;
-          // A message that was indexed twice has two rows here. Its record names the later one.
+          // A message that was indexed twice has two arrival rows. Use only the later one, whose
+          // number the message's record holds.
           readMessage(row.value())
               .filter(stored -> stored.arrival() == arrival)
               .ifPresent(messages::add);
@@ -137,7 +139,10 @@ final class RowMigration {
     return messages;
   }
 
-  /** Skips a damaged record. A failed read throws instead, because the next start may succeed. */
+  /**
+   * Reads a message's record, or returns empty if it is missing or damaged. A failed disk read
+   * throws instead, because it may succeed at the next start.
+   */
   private Optional<StoredMessage> readMessage(byte[] key) throws StoreException {
     Optional<byte[]> record = database.get(IndexColumns.MESSAGE, key);
     if (record.isEmpty()) {

@@ -15,7 +15,7 @@ import java.util.Optional;
 final class RunPlacement {
   private static final long UNKNOWN = Long.MAX_VALUE;
 
-  /** The record kinds that date a message, best first. */
+  /** The kinds of stage records from which a message's time can be taken, best first. */
   private static final List<Integer> DATED =
       List.of(
           MessageStage.SENT.code(),
@@ -33,7 +33,10 @@ final class RunPlacement {
     this.totals = totals;
   }
 
-  /** Places the messages of a gap from index {@code first}. Their time is 0 if it is unknown. */
+  /**
+   * Returns the position for backfilled messages that begin at index {@code first}. {@code
+   * chainMillis} is their block time, or 0 if it is unknown.
+   */
   Position place(StreamId stream, long first, long chainMillis) throws StoreException {
     Optional<MessageRun> previous = runs.atOrBelow(stream, first);
     Optional<MessageRun> next = runs.firstOverlapping(stream, first, Long.MAX_VALUE);
@@ -56,11 +59,15 @@ final class RunPlacement {
     return Position.backfilled(arrival, millis, stream, first);
   }
 
-  /** Finds the newest live message that is not later than a time, by binary search. */
+  /**
+   * Returns the arrival number of the newest message that was indexed as it arrived and is not
+   * later than the given time. It uses a binary search.
+   */
   private long lastArrivalAt(long millis) throws StoreException {
     long low = totals.oldest();
     long high = totals.next();
-    // Most backfilled messages precede all live ones, so the search begins with the oldest.
+    // Most backfilled messages are older than all those that were indexed as they arrived, so the
+    // search tests the oldest of those first.
     for (long probe = low; low < high; probe = (low + high) >>> 1) {
       Optional<MessageRun> run = runs.fromArrival(probe);
       if (run.isPresent() && timeOf(run.get().stream(), run.get().first()) <= millis) {

@@ -33,7 +33,10 @@ final class RunTable {
     boolean visit(T value) throws StoreException;
   }
 
-  /** Locates a run by its last message. */
+  /**
+   * Locates a {@link MessageRun} by its last message's arrival number (position in indexing order),
+   * stream and index.
+   */
   record Pointer(long lastArrival, StreamId stream, long last) {}
 
   RunTable(StoreDatabase database) {
@@ -96,8 +99,8 @@ final class RunTable {
   }
 
   /**
-   * Returns the newest live run that begins before a position, and ends at or after an arrival
-   * number.
+   * Returns the newest {@link MessageRun} that is not backfilled, passes the filter, begins before
+   * a position, and ends at or after the arrival number {@code oldest}.
    */
   Optional<MessageRun> liveBefore(Position before, long oldest, Predicate<MessageRun> filter)
       throws StoreException {
@@ -112,8 +115,8 @@ final class RunTable {
   }
 
   /**
-   * Returns the newest run with a term's look-up row from {@code from} to {@code before},
-   * exclusive.
+   * Returns the newest {@link MessageRun} that has a look-up row for a search term, and begins at a
+   * position from {@code from}, inclusive, to {@code before}, exclusive.
    */
   Optional<MessageRun> listedBefore(Term term, Position from, Position before)
       throws StoreException {
@@ -176,7 +179,10 @@ final class RunTable {
     return database.lastNumber(FAMILY, recordKey(stream, 0), recordKey(stream, -1)).orElse(0);
   }
 
-  /** Returns empty if the writer has deleted or replaced the run since the pointer was read. */
+  /**
+   * Reads the {@link MessageRun} that a pointer locates, or returns empty if the writer has deleted
+   * or replaced that run since the pointer was read.
+   */
   Optional<MessageRun> resolve(Pointer pointer) throws StoreException {
     return read(recordKey(pointer.stream(), pointer.last()))
         .filter(run -> run.lastArrival() == pointer.lastArrival());
@@ -215,7 +221,10 @@ final class RunTable {
     return row.isEmpty() ? run : run.withRouteTransfers(database.reader(FAMILY, key, row.get()));
   }
 
-  /** A run that release 0.3.0 has shortened has no position, and counts as the oldest. */
+  /**
+   * Reads the position of backfilled messages from its row. If release 0.3.0 has shortened the run,
+   * it has no such row, and counts as the oldest.
+   */
   private Position backfilledAt(MessageRun run) throws StoreException {
     byte[] key = positionKey(run);
     Optional<byte[]> record = database.get(FAMILY, key);

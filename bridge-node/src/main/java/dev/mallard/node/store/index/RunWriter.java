@@ -23,20 +23,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Adds and deletes the rows of {@link RunTable}, together with their look-up rows and their
- * coverage. Not thread-safe.
+ * Adds and deletes the rows of {@link RunTable}, together with their look-up rows and the record of
+ * which entries the index holds. Not thread-safe.
  */
 final class RunWriter implements IndexBatch.Participant {
   /**
-   * The most live messages without look-up rows; a search reads all of those. It exceeds the
-   * default history, so under heavy load messages are pruned before they cost any such row.
+   * The most newly arrived messages that may lack look-up rows; every search must scan all of them.
+   * It exceeds the default number of retained messages, so under heavy load messages are pruned
+   * before any look-up row is written for them.
    */
   static final int UNLISTED_MAX = 1 << 17;
 
-  /** The messages that get look-up rows between two batches of updates. */
+  /** The number of messages that get their look-up rows between two batches of updates. */
   private static final int LISTING_STEP = 1_024;
 
-  /** The fixed history of release 0.3.0. */
+  /** The number of messages that release 0.3.0 retains, which is not configurable there. */
   private static final int RELEASED_HISTORY = 100_000;
 
   private final StoreDatabase database;
@@ -44,17 +45,26 @@ final class RunWriter implements IndexBatch.Participant {
   private final IndexBatch batch;
   private final CoverageTable coverage;
 
-  /** Deletes the rows of routes' transfers, also those whose runs release 0.4.0 has pruned. */
+  /**
+   * Deletes the rows that hold token routes' transfers once their messages are pruned. It also
+   * finds the rows that release 0.4.0 leaves behind when it prunes.
+   */
   private final RowSweep routeTransfers;
 
   private final RecordWriter out =
       new RecordWriter(IndexColumns.RECORD_BYTES_MAX, ByteBuffer::allocate);
   private final Map<StreamId, IndexedRanges> indexed = new HashMap<>();
 
-  /** No stored message has a lower index. Scans begin here, to skip the tombstones below. */
+  /**
+   * A lower bound on the stored message indexes of each stream. Scans begin there, to skip
+   * RocksDB's tombstones of pruned rows.
+   */
   private final Map<StreamId, Long> lowest = new HashMap<>();
 
-  /** No backfilled run begins earlier. Pruning begins here, to skip the tombstones below. */
+  /**
+   * A lower bound on the positions of backfilled messages. Pruning begins there, to skip RocksDB's
+   * tombstones of pruned rows.
+   */
   private Position backfilledFrom = Position.live(0);
 
   private Totals saved = Totals.EMPTY;
@@ -85,7 +95,8 @@ final class RunWriter implements IndexBatch.Participant {
   void recover() throws StoreException {
     saved = Totals.read(database);
     backfilled = saved.backfilled();
-    // Backfilled messages may follow a rewound arrival number, which must then not be used again.
+    // A rewind may have deleted the newest messages, while backfilled messages are still positioned
+    // after their arrival numbers. Those numbers must then not be used again.
     arrivalNext = Math.max(runs.lastArrival() + 1, backfilled > 0 ? saved.next() : 1);
     arrivalOldest = runs.fromArrival(0).map(MessageRun::firstArrival).orElse(arrivalNext);
     lookupsEnd = Math.clamp(saved.lookupsEnd(), arrivalOldest, arrivalNext);
@@ -110,9 +121,14 @@ final class RunWriter implements IndexBatch.Participant {
     return false;
   }
 
-  /** Derives the coverage and look-ups from the records. Live runs are listed in the background. */
+  /**
+   * Rebuilds the look-up rows, and the record of which entries the index holds, from the stored
+   * messages. Only backfilled messages get their look-up rows here; the others get them in the
+   * background.
+   */
   private void deriveRows() throws StoreException {
-    // With these totals, the next start repeats the work if it is interrupted.
+    // First store totals that do not match the messages, so that the next start repeats this
+    // rebuild if it is interrupted.
     saved = new Totals(arrivalOldest, 0, arrivalOldest, 0);
     saved.put(batch, out);
     RowKind.LOOKUP.deleteAll(batch);
@@ -147,7 +163,10 @@ final class RunWriter implements IndexBatch.Participant {
     return arrivalNext;
   }
 
-  /** Returns the number of messages that are not pruned yet, including rewound live ones. */
+  /**
+   * Returns the number of messages that count against the index's limit. A rewind leaves unused
+   * arrival numbers, which also count until they are pruned.
+   */
   long retained() {
     return arrivalNext - arrivalOldest + backfilled;
   }
@@ -197,7 +216,10 @@ final class RunWriter implements IndexBatch.Participant {
     return !gaps.isEmpty();
   }
 
-  /** Gives the stored ones among consecutive messages the transfers that they lack. */
+  /**
+   * Copies the token transfers of the given consecutive messages to the stored messages with the
+   * same indexes, where those have none.
+   */
   void addTransfers(List<MessageRecord> messages) throws StoreException {
     batch.write();
     long first = messages.getFirst().index();
@@ -262,7 +284,8 @@ final class RunWriter implements IndexBatch.Participant {
   }
 
   /**
-   * Writes the look-up rows of some live runs, oldest first. The batch must hold no pending run.
+   * Writes the look-up rows of some {@link MessageRun}s that lack them, oldest first. The pending
+   * batch must hold no run, because this method reads only written rows.
    */
   void list(boolean mayDefer) throws StoreException {
     long end = Math.clamp(arrivalNext - UNLISTED_MAX, lookupsEnd, arrivalNext);

@@ -90,8 +90,9 @@ record StageRange(
   }
 
   /**
-   * Returns such a record from an unfinalized block. The block's number takes the place of the
-   * time, because earlier releases reject a record with an additional field.
+   * Returns a record with extra data about one message that comes from an unfinalized block. The
+   * block's number is stored in the time field, because earlier releases reject a record with an
+   * additional field.
    */
   static StageRange note(long index, Bytes note, long unfinalizedBlock) {
     return single(index, unfinalizedBlock, Optional.empty(), Bytes.EMPTY, note);
@@ -184,7 +185,8 @@ record StageRange(
       case StageTable.FINAL -> addsBlock;
       // Several transactions can bring a message's outcome, and all nodes must name the earliest.
       case StageTable.FINAL_RECEIPT -> addsBlock || precedes(old);
-      // A fork delivers a message only once, so a reorg has removed the earlier delivery.
+      // On any one fork a message is delivered only once. A delivery in a later block therefore
+      // means that a reorg has removed the stored one.
       default -> kind == MessageStage.EXECUTED.code() && old.block() > 0 && block() > old.block();
     };
   }

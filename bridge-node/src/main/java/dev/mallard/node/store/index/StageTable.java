@@ -25,8 +25,8 @@ import org.apache.tuweni.bytes.Bytes;
  *
  * <p>A record from an unfinalized block holds that block's number, and is superseded once the index
  * has read a finalized block at least as high. From then on, the message has only its finalized
- * records, as on a node that never saw the other. A reorg therefore needs no detection and no
- * write.
+ * records, as on a node that never saw the unfinalized block. A reorg therefore needs no detection
+ * and no write.
  */
 final class StageTable {
   /**
@@ -60,8 +60,9 @@ final class StageTable {
   static final int UNHANDLED_RESPONSE = 15;
 
   /**
-   * The kinds of the {@link TransferAccounts}. Only migrated messages have a record for the
-   * recipient; a {@link MessageRun} holds it for the others.
+   * The record kinds for a transfer's full Algorand accounts ({@link TransferAccounts}). Only
+   * messages migrated from an earlier release have a record for the recipient; a {@link MessageRun}
+   * holds it for the others.
    */
   static final int SENDER_ACCOUNT = 16;
 
@@ -139,7 +140,8 @@ final class StageTable {
   Optional<StageRange> find(StreamKind kind, long index) throws StoreException {
     Chunk chunk = cache.get(kind);
     if (chunk == null || index < chunk.from() || index > chunk.to()) {
-      // A whole chunk pays off only when a search descends through adjacent messages.
+      // Load many records at once only when a search is descending through adjacent messages. For
+      // an isolated look-up, one record is cheaper.
       boolean isNear = chunk != null && index < chunk.from() && chunk.from() - index <= CHUNK;
       chunk = readDown(kind, index, isNear ? CHUNK : 1);
       cache.put(kind, chunk);
@@ -183,9 +185,11 @@ final class StageTable {
   }
 
   /**
-   * Releases up to 0.3.0 store no block numbers. Their retries and ends of delays yield as soon as
-   * the node reads blocks, because that only reopens a message. Their other delays stay until the
-   * outcome's block is read again, because the tokens would otherwise show as paid.
+   * Returns whether a record without a block number, as releases up to 0.3.0 write them, is
+   * superseded by finalized data. An unfinalized retry or end of a delay is superseded as soon as
+   * the node has read any finalized block, because that at worst shows the message as open again.
+   * Other delays stay until the block of the message's outcome is read again, because the tokens
+   * would otherwise show as paid.
    */
   private boolean isSupersededAfterUpgrade(StreamId stream, int kind, StageRange range)
       throws StoreException {

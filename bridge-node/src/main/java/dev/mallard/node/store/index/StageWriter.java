@@ -34,7 +34,10 @@ import org.apache.tuweni.bytes.Bytes;
  * batch. Not thread-safe.
  */
 final class StageWriter implements IndexBatch.Participant {
-  /** Beyond this many unfinalized records, watchers are not told of a retraction ([G-4]). */
+  /**
+   * The most records from unfinalized blocks that are tracked ([G-4]). For further ones, waiting
+   * REST clients are not notified when finalized blocks supersede them.
+   */
   private static final int UNFINALIZED_MAX = 4_096;
 
   private final StoreDatabase database;
@@ -43,8 +46,9 @@ final class StageWriter implements IndexBatch.Participant {
   private final Consumer<MessageIndex.Change> changes;
 
   /**
-   * Most transaction rows are deleted with the record that names their transaction, but a repeated
-   * report, as after a reorg, has no such record.
+   * Deletes leftover rows for the look-up by transaction hash. Most such rows are deleted with the
+   * stage record that names their transaction, but a repeated report, as after a reorg, adds a row
+   * without such a record.
    */
   private final RowSweep sweep;
 
@@ -53,13 +57,17 @@ final class StageWriter implements IndexBatch.Participant {
   private final Map<StageTable.StreamKind, List<StageRange>> pending = new HashMap<>();
 
   /**
-   * No record of a kind begins at a lower index. Pruning starts here, to skip the tombstones below.
+   * A lower bound on the first message index of each kind's records. Pruning starts there, to skip
+   * RocksDB's tombstones of deleted rows.
    */
   private final Map<StageTable.StreamKind, Long> lowestStages = new HashMap<>();
 
   private final Set<Unfinalized> unfinalized = new LinkedHashSet<>();
 
-  /** Messages that change again once the height of an unfinalized block is finalized. */
+  /**
+   * Messages with a record from an unfinalized block. They are reported as changed again once a
+   * block of that height is finalized, which supersedes the record.
+   */
   private record Unfinalized(MessageIndex.Change messages, long block) {}
 
   StageWriter(
@@ -76,7 +84,10 @@ final class StageWriter implements IndexBatch.Participant {
     batch.join(this);
   }
 
-  /** Registers the ids of a stream's delays, because an earlier release may have stored them. */
+  /**
+   * Adds a stream's stored delays of payouts and refunds to the {@link DelayTable}, which finds
+   * them by id. An earlier release may have stored them without that table.
+   */
   void recoverDelays(StreamId stream) throws StoreException {
     for (int kind : List.of(StageTable.DELAY, StageTable.FINAL_DELAY)) {
       StageTable.StreamKind streamKind = new StageTable.StreamKind(stream, kind);
@@ -141,7 +152,10 @@ final class StageWriter implements IndexBatch.Participant {
     }
   }
 
-  /** Stores a detail, unless a finalized block has superseded it. */
+  /**
+   * Stores a detail of one message, such as revert data, a retry or a refund, unless a record from
+   * a finalized block supersedes it.
+   */
   void putNote(StreamId stream, int kind, StageRange single) throws StoreException {
     if (single.unfinalizedBlock(kind) > 0 && hasFinalized(stream, kind, single.first())) {
       return;
@@ -161,7 +175,10 @@ final class StageWriter implements IndexBatch.Participant {
     return find(stream, kind, index).filter(old -> old.unfinalizedBlock(kind) == 0).isPresent();
   }
 
-  /** A payment is permanent, and a message without a refund needs no record. */
+  /**
+   * Stores the state of a message's refund if it has changed. A paid refund is never overwritten,
+   * and a message without a refund needs no record.
+   */
   private void putRefund(StreamId stream, StageRange single) throws StoreException {
     RefundNote stored =
         find(stream, StageTable.REFUND, single.first())
@@ -172,7 +189,10 @@ final class StageWriter implements IndexBatch.Participant {
     }
   }
 
-  /** Marks a response as unhandled, or permanently as handled. */
+  /**
+   * Records that the sending contract has failed to handle a message's response, or has handled it.
+   * A handled response never becomes unhandled again.
+   */
   private void putResponse(StreamId stream, StageRange single) throws StoreException {
     long index = single.first();
     if (single.note().isZero()) {
@@ -201,7 +221,10 @@ final class StageWriter implements IndexBatch.Participant {
     }
   }
 
-  /** Ids ascend, so a message with several finalized delays keeps the one with the highest id. */
+  /**
+   * Stores the delay of a message's payout or refund. Delay ids ascend, so of several finalized
+   * delays, the message keeps the one with the highest id, which is the newest.
+   */
   private void showDelay(DelayTable.Delayed delayed, long block, boolean isFinal)
       throws StoreException {
     StreamId stream = delayed.message().stream();
@@ -217,9 +240,10 @@ final class StageWriter implements IndexBatch.Participant {
       return;
     }
     putSingle(stream, isFinal ? StageTable.FINAL_DELAY : StageTable.DELAY, note);
-    // The read of the latest blocks may have missed this change, or have seen an abandoned fork,
-    // but it may also be ahead. An outdated record is overwritten, because it would be shown until
-    // its block's height is finalized, and the records of releases up to 0.3.0 name no block.
+    // The record from unfinalized blocks may have missed this change or come from an abandoned
+    // fork, but it may also be newer. Overwrite it only if it is outdated. It would otherwise be
+    // shown until its block's height is finalized, and the records of releases up to 0.3.0 name no
+    // block.
     if (isFinal
         && find(stream, StageTable.DELAY, index)
             .flatMap(StageRange::delay)
@@ -233,7 +257,11 @@ final class StageWriter implements IndexBatch.Participant {
     }
   }
 
-  /** No listed contract may displace a delay of the TokenBridge, although its ids are higher. */
+  /**
+   * Returns whether delay {@code one} takes precedence over {@code other}. The higher id wins,
+   * except that the TokenBridge's delay always wins over a token route's, although routes' ids are
+   * higher.
+   */
   private static boolean outranks(TransferDelay one, TransferDelay other) {
     return one.isOfRoute() == other.isOfRoute() ? one.id() > other.id() : other.isOfRoute();
   }

@@ -23,7 +23,10 @@ final class TokenBridges {
   private final Map<RsmId, Bytes> addresses = new ConcurrentHashMap<>();
   private final Set<RsmId> expected = ConcurrentHashMap.newKeySet();
 
-  /** The first address of a chain stays, so a configured one takes precedence. */
+  /**
+   * Sets the address of a chain's TokenBridge unless one is known. Configured addresses are added
+   * first, and so take precedence.
+   */
   void add(RsmId chain, BridgeAddress bridge) {
     addresses.putIfAbsent(chain, Bytes.wrap(bridge.toBytes()));
   }
@@ -46,7 +49,10 @@ final class TokenBridges {
         && !sender.equals(of(stream));
   }
 
-  /** Returns a stored message as the present listing shows it. */
+  /**
+   * Returns a stored message adjusted to the current list of token routes: it shows a route's
+   * transfer only if that route is listed.
+   */
   MessageRecord withListing(MessageRecord stored) {
     if (isRouteTransfer(stored.stream(), stored.sender(), stored.payloadBytes())) {
       return stored.withTransfer(stored.transfer(), stored.accounts(), Route.LISTED);
@@ -60,8 +66,9 @@ final class TokenBridges {
   }
 
   /**
-   * Returns false if a chain's stored delay may have changed unseen, because its route is no longer
-   * listed. A payment is permanent.
+   * Returns whether a stored delay of a payout or refund can be relied on. The node reads no events
+   * of a token route that is not listed, so such a route's delay may be outdated. The exception is
+   * a completed payment, which is permanent.
    */
   boolean isCurrent(RsmId chain, TransferDelay delay) {
     return !delay.isOfRoute()
@@ -79,8 +86,9 @@ final class TokenBridges {
   }
 
   /**
-   * A message is indexed only once. So while a TokenBridge is expected, any application's message
-   * is stored as a transfer.
+   * Returns whether a sender's messages should be stored as token transfers. While an Algorand
+   * TokenBridge's address is still unknown, this is true for every application, because a message
+   * is indexed only once.
    */
   boolean mayBeTransfer(StreamId stream, Bytes sender) {
     Bytes bridge = of(stream);

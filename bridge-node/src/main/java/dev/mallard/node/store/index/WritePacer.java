@@ -11,7 +11,10 @@ import java.util.function.LongSupplier;
  * and prunes in larger steps. A read ends that, and waits for the deferred work. Thread-safe.
  */
 final class WritePacer {
-  /** The load is heavy if the updates of the current or the previous window weigh this much. */
+  /**
+   * The load counts as heavy if the updates of the current or the previous {@link #WINDOW} amount
+   * to this many messages.
+   */
   static final int BUSY_MESSAGES = 200;
 
   static final Duration WINDOW = Duration.ofSeconds(1);
@@ -23,7 +26,8 @@ final class WritePacer {
   static final Duration AFTER_READ = Duration.ofMillis(100);
 
   /**
-   * Reads continue without the deferred work after this time, because the disk may have stalled.
+   * The longest time for which a read waits for the deferred work. It then proceeds anyway, because
+   * the disk may have stalled.
    */
   static final Duration READ_WAIT_MAX = Duration.ofMillis(500);
 
@@ -45,7 +49,10 @@ final class WritePacer {
     readingUntil = windowEnd;
   }
 
-  /** Returns whether the thread must run another batch, even an empty one. */
+  /**
+   * Returns whether work has been deferred, in which case the index thread must run another batch,
+   * even an empty one.
+   */
   boolean hasDeferred() {
     return hasDeferred;
   }
@@ -69,7 +76,10 @@ final class WritePacer {
     return mayDefer;
   }
 
-  /** Pauses after a batch that may defer work, and releases the waiting reads after any other. */
+  /**
+   * Ends a batch. If the batch was allowed to defer work, the index thread pauses. Otherwise no
+   * deferred work remains, and the waiting reads are woken.
+   */
   synchronized void endBatch(boolean mayDefer) {
     if (mayDefer) {
       await(nanos.getAsLong() + PAUSE.toNanos(), () -> isAwaited || isPauseEnded || isClosed);

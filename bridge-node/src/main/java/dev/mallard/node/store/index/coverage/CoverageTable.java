@@ -26,18 +26,23 @@ import org.apache.tuweni.bytes.Bytes;
  * they describe. Only {@link #written} and {@link #progress} are thread-safe.
  */
 public final class CoverageTable implements IndexBatch.Participant {
-  /** Beyond this many ranges, the lowest one is forgotten and so becomes a gap again ([G-4]). */
+  /**
+   * The most ranges of entries, or of blocks, that are recorded for a stream ([G-4]). Beyond that,
+   * the lowest range is forgotten, and so counts as missing again.
+   */
   static final int RANGES_MAX = 1_024;
 
   /**
-   * The progress record that marks a stream which an earlier release has indexed since this release
-   * last did. Its reader deletes it.
+   * The name of the progress record which says that the node was rolled back, and an earlier
+   * release has indexed the stream meanwhile. {@code IndexCorrection} deletes the record once it
+   * has corrected the stream.
    */
   public static final String ROLLED_BACK = "rolled-back";
 
   /**
-   * The progress record that detects a rollback. Once a reader has stored it, this table keeps the
-   * checksum of the stream's row in it, which earlier releases do not.
+   * The name of the progress record that detects a rollback to an earlier release. Once it has been
+   * stored for a stream, this table updates it with the checksum of the stream's coverage row.
+   * Earlier releases change the row but not the checksum.
    */
   public static final String CHECKSUM = "coverage-checksum";
 
@@ -59,7 +64,10 @@ public final class CoverageTable implements IndexBatch.Participant {
     batch.join(this);
   }
 
-  /** Loads the stored rows. If the history setting has grown, the pruned history becomes a gap. */
+  /**
+   * Loads the stored rows. If the index is configured to keep more messages than before, the pruned
+   * messages count as missing, so that the backfill restores them.
+   */
   public void recover() throws StoreException {
     Map<StreamId, Coverage> stored = new HashMap<>();
     database.scan(
@@ -83,7 +91,8 @@ public final class CoverageTable implements IndexBatch.Participant {
             old.messagesMax() < empty.messagesMax() && old.keptFrom(old.entries().highest()) > 1)) {
       forgetPruning();
     } else if (stored.values().stream().anyMatch(old -> old.messagesMax() < empty.messagesMax())) {
-      // A reader may have stopped at the old setting, though no source had the entries.
+      // Nothing was pruned, but the backfill may have stopped at the old limit on messages, even
+      // though no source had the entries. Make it start again.
       RowKind.PROGRESS.deleteAll(batch);
     }
   }
@@ -104,7 +113,10 @@ public final class CoverageTable implements IndexBatch.Participant {
     return highest;
   }
 
-  /** Resets the floors. The blocks must be read again too, because pruning deleted their facts. */
+  /**
+   * Forgets which messages were pruned, so that they count as missing. All blocks are marked as
+   * unread too, because pruning deleted the events that were stored from them.
+   */
   public void forgetPruning() throws StoreException {
     streams().forEach(stream -> set(stream, current(stream).entries(), Ranges.NONE, 1));
     RowKind.PROGRESS.deleteAll(batch);
@@ -150,7 +162,10 @@ public final class CoverageTable implements IndexBatch.Participant {
         Math.min(old.floor(), count + 1));
   }
 
-  /** Raises a stream's floor above a pruned entry. */
+  /**
+   * Records that pruning has deleted a stream's entries up to {@code index}, which raises its
+   * {@link Coverage#floor}.
+   */
   public void onPruned(StreamId stream, long index) {
     Coverage old = current(stream);
     set(stream, old.entries().without(0, index), old.blocks(), Math.max(old.floor(), index + 1));

@@ -27,7 +27,10 @@ public record RewindSearch(long reliableFrom, long entry) {
     return entry == 0;
   }
 
-  /** Returns the progress after the page that ends just before {@link #reliableFrom}. */
+  /**
+   * Returns the search's state after the events of the block range that ends just before {@link
+   * #reliableFrom}.
+   */
   public RewindSearch after(ChainHistory.Page<InboxEvent> page) {
     return page.items().reversed().stream()
         .filter(event -> event instanceof InboxEvent.Delivered it && it.firstIndex() <= entry)

@@ -16,9 +16,9 @@ import java.util.function.LongSupplier;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Joins the beginning of a delay with its end, whose event has only the delay's id. In finalized
- * blocks, the result does not depend on the order of the reports. Ids are unique for a pair of
- * chains. A block number of 0 means unknown. Not thread-safe.
+ * Matches the event that delays a payout or refund with the event that ends the delay, which
+ * carries only the delay's id. In finalized blocks, the result does not depend on the order of the
+ * reports. Ids are unique for a pair of chains. A block number of 0 means unknown. Not thread-safe.
  */
 public final class DelayTable implements IndexBatch.Participant {
   private static final int VERSION = 1;
@@ -36,8 +36,9 @@ public final class DelayTable implements IndexBatch.Participant {
   public record Delayed(MessageId message, TransferDelay delay, long block) {}
 
   /**
-   * How a delay ended, and in which block. An open state is a verifier's confirmation, which any
-   * real end supersedes.
+   * How a delay ended, and in which block. The state {@code PAUSE} is not a real end: it stands for
+   * the confirmation of a token route's payout by its verifier account, and a release or
+   * cancellation supersedes it.
    */
   public record End(TransferDelay.State state, long block) {
     private boolean isConfirmation() {
@@ -54,7 +55,11 @@ public final class DelayTable implements IndexBatch.Participant {
           : this;
     }
 
-    /** A release is permanent, but a cancelled payout may be delayed again in a later block. */
+    /**
+     * Returns the delay with this end applied. A release is permanent, but a cancellation does not
+     * apply to a delay that began in a later block, because a cancelled payout may be delayed
+     * again.
+     */
     private Delayed applyTo(Delayed start) {
       if (isConfirmation()) {
         return new Delayed(start.message, start.delay.confirmed(), start.block);
@@ -65,7 +70,10 @@ public final class DelayTable implements IndexBatch.Participant {
     }
   }
 
-  /** One row. {@code arrival} is the index's next arrival number when the row was written. */
+  /**
+   * The stored beginning and end of one delay. {@code arrival} is the next message's position in
+   * indexing order when the row was written, by which an end without a beginning is pruned.
+   */
   private record Events(Optional<Delayed> start, Optional<End> end, long arrival) {}
 
   public DelayTable(StoreDatabase database, IndexBatch batch, LongSupplier arrivalNext) {

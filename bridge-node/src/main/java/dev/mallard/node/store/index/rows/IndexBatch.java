@@ -24,7 +24,10 @@ public final class IndexBatch implements AutoCloseable {
   private final RecordBatch rows;
   private final List<Participant> participants = new ArrayList<>();
 
-  /** A writer that keeps state in memory which must follow the batch. */
+  /**
+   * A writer that keeps in-memory state about the pending changes, and so is called before and
+   * after each write of the batch.
+   */
   public interface Participant {
     /** Adds the rows that summarize the pending changes. */
     default void beforeWrite() throws StoreException {}

@@ -6,15 +6,19 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * A message's place in the order of listing and pruning. A message that was indexed live has only
- * an arrival number. A backfilled message follows the live message with its {@code arrival}, and
- * the other fields order it among the messages that do so too.
+ * A message's place in the order of search results and of pruning. A live message, which was
+ * indexed as it arrived, has only an arrival number: its position in indexing order. A backfilled
+ * message is placed after the live message whose number is {@code arrival}. The other fields order
+ * the backfilled messages that share this number.
  *
  * @param index the index of a backfilled message; 0 for a live one
  */
 public record Position(long arrival, long millis, long source, long destination, long index)
     implements Comparable<Position> {
-  /** Above every message, because numbers compare as unsigned. */
+  /**
+   * A position after every message. Its arrival number of -1 is the highest, because the numbers
+   * compare as unsigned.
+   */
   public static final Position END = live(-1);
 
   private static final int BACKFILLED_BYTES = 5 * Long.BYTES;
@@ -32,7 +36,10 @@ public record Position(long arrival, long millis, long source, long destination,
     return index == 0;
   }
 
-  /** Returns the position of a later message of the same run. */
+  /**
+   * Returns the position that is the given number of messages later, among messages that are stored
+   * in the same record.
+   */
   public Position plus(long messages) {
     return isLive()
         ? live(arrival + messages)
@@ -59,7 +66,10 @@ public record Position(long arrival, long millis, long source, long destination,
     return out.array();
   }
 
-  /** Returns the text for a page's cursor. That of a live message is as in earlier releases. */
+  /**
+   * Returns this position as text, for the pagination token of a search. For a message that is not
+   * backfilled, the text is the same as in earlier releases.
+   */
   public String token() {
     return isLive() ? Long.toUnsignedString(arrival) : HexFormat.of().formatHex(toBytes());
   }

@@ -12,7 +12,10 @@ import dev.mallard.picsou.internal.kv.StoreException;
 public final class RowSweep {
   private static final int ROWS_PER_ADDED_ROW = 4;
 
-  /** Bounds the work of one step, such as the first one after a long history has filled up. */
+  /**
+   * The most rows that one step examines. Many can be due at once, as at the first pruning after a
+   * large index has filled up.
+   */
   private static final int ROWS_DUE_MAX = 1 << 18;
 
   private final StoreDatabase database;
@@ -39,7 +42,10 @@ public final class RowSweep {
     rowsDue = Math.min(ROWS_DUE_MAX, rowsDue + ROWS_PER_ADDED_ROW);
   }
 
-  /** Examines the rows that are due. */
+  /**
+   * Examines the next rows of the key range, a few for each row that was added since the last call,
+   * and deletes the obsolete ones.
+   */
   public void advance(IndexBatch batch, Condition condition) throws StoreException {
     if (rowsDue == 0) {
       return;

@@ -4,14 +4,18 @@ import dev.mallard.stake.Hash32;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A value by which messages are looked up. Each run of messages has a {@link RowKind#LOOKUP} row
- * for each of its distinct terms.
+ * A value by which messages are looked up, such as an account or a transaction hash. Each stored
+ * record of messages ({@code MessageRun}) has a {@link RowKind#LOOKUP} row for each of its distinct
+ * terms.
  */
 public record Term(char field, Bytes value) {
   /** Lists all backfilled messages. */
   public static final Term BACKFILLED = new Term('b', Bytes.EMPTY);
 
-  /** Longer values share a term, so a search must check the messages that it finds. */
+  /**
+   * Values are truncated to this length. Different values can therefore share a term, so a search
+   * must check the messages that it finds.
+   */
   private static final int VALUE_BYTES_MAX = 32;
 
   public Term {
@@ -22,7 +26,10 @@ public record Term(char field, Bytes value) {
     return new Term('t', Bytes.wrap(source.toBytes()));
   }
 
-  /** Returns the term for a message's sender, an account of its transfer, or a ticket's prefix. */
+  /**
+   * Returns the term for a message's sender, or for an account of its token transfer. For the
+   * sender of a transfer from Algorand, the account is only the first 12 bytes of the address.
+   */
   public static Term account(Bytes account) {
     return new Term('a', account);
   }

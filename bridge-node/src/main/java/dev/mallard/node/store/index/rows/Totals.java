@@ -6,12 +6,13 @@ import dev.mallard.picsou.internal.kv.StoreException;
 import java.util.Optional;
 
 /**
- * Summarizes the stored messages. Earlier releases do not update this row, which reveals that one
- * of them has changed the index.
+ * Summarizes the stored messages, whose arrival numbers are their positions in indexing order.
+ * Earlier releases do not update this row, so a mismatch with the messages reveals that such a
+ * release has changed the index.
  *
  * @param oldest the lowest arrival number that is not pruned
- * @param next the arrival number of the next live message
- * @param lookupsEnd the live runs that end below this arrival number have look-up rows
+ * @param next the arrival number of the next message that is not backfilled
+ * @param lookupsEnd the records of messages that end below this arrival number have look-up rows
  * @param backfilled the number of backfilled messages
  */
 public record Totals(long oldest, long next, long lookupsEnd, long backfilled) {
