@@ -159,7 +159,8 @@ public final class EvmFamily implements Family {
         throw new MismatchException.WrongChain(
             "the RPC serves chain " + served + ", not " + id, served);
       }
-      // Either configured address may be wrong, which a check of the deployment then reports.
+      // The configured address of the Inbox or of the registry may be wrong. A later check of the
+      // deployment reports that.
       BridgeAddress registry = remote.registry().orElseThrow().address();
       Optional<BridgeAddress> named =
           ContractViews.latest(chain).readIfImplemented(new InboxReader(remote.inbox()).outbox());

@@ -25,8 +25,8 @@ public final class EvmDetection {
   }
 
   /**
-   * Returns the failure, as an {@link UnrecognizedNodeException} if its cause allows for another
-   * family.
+   * Returns an {@link UnrecognizedNodeException} if the failure's HTTP status suggests a node of
+   * another kind of chain, and otherwise the failure itself.
    */
   public static IOException classify(IOException failure) {
     return failure.getCause() instanceof IOException cause

@@ -93,9 +93,10 @@ public final class AdminCalls {
   }
 
   /**
-   * Returns an instance that also knows of forgeries which the chains no longer show.
+   * Returns a copy whose checks also use the proofs of forgery that watchers have stored, because
+   * the chains may have lost the evidence.
    *
-   * @param standing returns the watchers' standing proofs about the stream from a chain
+   * @param standing returns the watchers' unresolved proofs of forgery in the stream from a chain
    * @param acceptsUnchecked see {@link ReplacementCheck}
    */
   public AdminCalls withProofs(
@@ -167,7 +168,10 @@ public final class AdminCalls {
     return remote.outbox().opening(local.id()).map(Opening::firstEpoch).orElse(BigInteger.ZERO);
   }
 
-  /** A rewind needs the whole history of the stream, which is read from EVM logs. */
+  /**
+   * Returns the remote chain, which must be an EVM chain: rewinding the Inbox after a forgery needs
+   * the stream's whole history, which is read from EVM logs.
+   */
   private static DeployedChain rewindable(Deployment remote) throws IOException {
     if (remote instanceof OpenedChain evm) {
       return evm.chain();
@@ -190,7 +194,10 @@ public final class AdminCalls {
     return List.of(remote.id().toString(), outbox.toHex(), remote.file().inbox().toHex());
   }
 
-  /** Returns the arguments of the right re-anchoring, without its validator set. */
+  /**
+   * Returns the arguments with which {@code Inbox.reanchor} rewinds the Inbox to its last genuine
+   * delivery. The validator set is not among them.
+   */
   public static List<String> reanchorArguments(Divergence divergence) {
     Divergence.RewindTarget anchor = divergence.rewindTarget();
     return List.of(
@@ -459,8 +466,8 @@ public final class AdminCalls {
     }
     String label = "call " + target + " " + data;
     Work send = caller.call(target, BigInteger.ZERO, data).via(chain).endingBatch();
-    // An interrupted run's call counts only until the account's next transaction, which may undo
-    // it.
+    // The same call from an interrupted run counts as done only if it is the account's latest
+    // transaction, because a later transaction may have undone it.
     Step.Check isMade =
         () ->
             caller
@@ -481,7 +488,10 @@ public final class AdminCalls {
                 .labelled(label)));
   }
 
-  /** Plans the announcement or the withdrawal of a replacement, which reads no other chain. */
+  /**
+   * Plans the call that announces the replacement of a remote chain's validator set, or that
+   * withdraws the announcement. Neither call needs data from the remote chain.
+   */
   public static Plan planNotice(WritableChain local, String name, RsmId remote) throws IOException {
     CouncilCall call = CouncilCall.named(name).orElseThrow();
     requireAllowed(local, call, /* isByCouncil= */ false);

@@ -69,7 +69,10 @@ public final class AdminChange implements Change {
         Optional.of(earlier));
   }
 
-  /** Returns this change with its gas at Prague's costs, in case the chain cannot simulate it. */
+  /**
+   * Returns this change with its usual gas under the Prague fork's rules, which serves as the
+   * estimate if the chain cannot simulate the call.
+   */
   public AdminChange usually(long gas) {
     return new AdminChange(this, step.usually(gas), prerequisite);
   }

@@ -30,8 +30,9 @@ record Cancellation(List<String> effects, boolean coversFuture, boolean isRead) 
   }
 
   /**
-   * Returns empty for any other call. A failure to read the payouts becomes the only effect, so
-   * that it does not keep an administrator from cancelling them.
+   * Reads the payouts that a call would cancel, or returns empty if the call is not a cancellation.
+   * A failure to read the payouts is listed as the only effect instead of being thrown, so that it
+   * does not keep an administrator from cancelling them.
    */
   static Optional<Cancellation> read(DeployedChain chain, Invocation invocation) {
     String name = invocation.call().name();
@@ -94,8 +95,9 @@ record Cancellation(List<String> effects, boolean coversFuture, boolean isRead) 
   }
 
   /**
-   * Refuses a range that would only restart the notice. A council's call executes later, so it may
-   * name payouts that the forgers have yet to deliver.
+   * Refuses a range that matches no waiting payout: the call would only restart the notice period
+   * before a validator set can be replaced. A council's call executes later, so it may name the
+   * numbers of forged payouts that have yet to arrive, and then gets only a warning.
    */
   void verifyRange(String subject, boolean isByCouncil, Consumer<String> warnings)
       throws IOException {

@@ -46,7 +46,8 @@ public final class ChainConnection {
   }
 
   /**
-   * Plans the opening of the stream to a chain of any family. The caller has compared the chains.
+   * Plans the opening of the stream to a chain of any family. The caller must already have checked
+   * that the two deployments are compatible.
    */
   public Plan planOpening(Deployment remote) throws IOException {
     List<Step> steps = new ArrayList<>();

@@ -142,7 +142,8 @@ public final class CouncilClient {
    */
   public static Plan handOver(WritableChain deployment) throws IOException {
     Map<String, GuardedReader> administered = deployment.guardedReaders().reversed();
-    // Until the first contract names the Council, only the record of an interrupted run does.
+    // The Council's address depends on the nonce that deploys it. Until a contract has the Council
+    // as administrator, only an interrupted run's transaction record shows that nonce.
     String label = "council of " + deployment.file().registry().toHex();
     BigInteger nonce =
         deployment
@@ -203,7 +204,11 @@ public final class CouncilClient {
     }
   }
 
-  /** Any contract can name the registry, so only its code shows that validators control it. */
+  /**
+   * Returns whether an address holds a released Council contract with the registry's timelock. Any
+   * contract can return the registry's address as a Council does, so only its code shows that the
+   * validators control it.
+   */
   static boolean hasReleasedCode(DeployedChain deployment, String address) throws IOException {
     BigInteger timelock = deployment.read(deployment.registryReader().epochSecondsMin());
     return ContractBuild.identify(deployment.chain().code(address), "Council").stream()
@@ -221,7 +226,11 @@ public final class CouncilClient {
     }
   }
 
-  /** Later Councils ask the registry for slashed keys, so they could never vote on version 1. */
+  /**
+   * Returns the creation code of a Council that suits the contracts' version. Version 1 gets the
+   * Council of release 0.1.0, because later Councils ask the registry for slashed keys, which a
+   * version 1 registry cannot report.
+   */
   private static String creationCode(ContractsVersion version) throws IOException {
     return version.has(ContractsFeature.STAKE_LIMITS)
         ? Council.BINARY
@@ -246,7 +255,7 @@ public final class CouncilClient {
   /**
    * A proposal that is neither executed nor expired.
    *
-   * @param isApproved whether a quorum has started its delay
+   * @param isApproved whether a quorum has approved it, which starts the timelock
    */
   public record Pending(
       long id, CouncilCall.Invocation invocation, boolean isApproved, Instant closesAt) {}
@@ -256,7 +265,10 @@ public final class CouncilClient {
     return pending(filter, Optional.empty());
   }
 
-  /** Like {@link #pending(Predicate)}, but not even a flood hides a voter's own approvals. */
+  /**
+   * Like {@link #pending(Predicate)}, but also finds the proposals that {@code voter} has approved
+   * when the council has too many proposals to read them all.
+   */
   public List<Pending> pending(
       Predicate<CouncilCall.Invocation> filter, Optional<BridgeAddress> voter) throws IOException {
     BigInteger now = now();
@@ -295,7 +307,7 @@ public final class CouncilClient {
     return new ProposalSelection(deployment, council, now());
   }
 
-  /** Returns how long an approved proposal waits. */
+  /** Returns the timelock: how long an approved proposal must wait before it can be executed. */
   public Duration delay() throws IOException {
     return Duration.ofSeconds(deployment.read(council.delaySeconds()).longValueExact());
   }
@@ -427,14 +439,16 @@ public final class CouncilClient {
               validator.chain().report("the council has recorded it as proposal " + number));
           return id.isPresent();
         };
-    // The council accepts the same proposal twice, so a lost nonce must be final before a retry.
+    // The council accepts the same proposal twice. If another transaction takes this one's nonce,
+    // that transaction must therefore be final before the proposal is sent again.
     Work work =
         validator.confirmedTransaction(
             EncodedCall.toCouncil(council.contract(), contract -> contract.propose(target, bytes)),
             Contention.AWAIT_FINALITY,
             isProposed);
     String label = "propose " + target + " " + data;
-    // The check of the label lasts only an hour, and needs the transaction's receipt.
+    // The history recognizes a repeated step by its label only for an hour, and only with the
+    // transaction's receipt. This check also looks for the open proposal on chain.
     Step.Check isProposedEarlier =
         () ->
             validator.history().newest(label).filter(one -> !one.status().isOpen()).isPresent()
@@ -443,7 +457,10 @@ public final class CouncilClient {
     return validator.plan(List.of(validator.history().once(step, label)));
   }
 
-  /** Finds the newest proposal of a call that a validator approves, among those after an id. */
+  /**
+   * Finds the newest proposal of the given call that the validator has approved, among the
+   * proposals with an id above {@code after}.
+   */
   private OptionalLong findApproved(Wallet validator, String target, byte[] data, long after)
       throws IOException {
     for (long id : selection().ids(Optional.empty())) {

@@ -21,7 +21,10 @@ import org.web3j.utils.Numeric;
  */
 public record EvmFirstLimit(DeployedChain to, TokenId id, BigInteger from) {
 
-  /** Returns the call, which the contract accepts only after the token's registration. */
+  /**
+   * Returns the change that sets the rate limit. The contract accepts it only after the token's
+   * registration.
+   */
   public Change set(WritableChain sender, Change registration, Rate rate, String description)
       throws IOException {
     long planningBlock = to.chain().latestBlock();

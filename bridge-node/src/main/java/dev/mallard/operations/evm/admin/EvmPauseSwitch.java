@@ -177,13 +177,20 @@ public final class EvmPauseSwitch {
     }
   }
 
-  /** Some RPCs omit the revert data. The cooldown is the only rule that refuses a guardian. */
+  /**
+   * Returns whether a pause was refused because of the cooldown that follows the previous pause.
+   * Some RPCs omit the revert data. That counts as the cooldown too, since no other rule refuses a
+   * guardian.
+   */
   private static boolean isCooldown(RefusedException refusal) {
     byte[] data = refusal.revertData();
     return data.length == 0 || new ContractErrors().nameOf(data).equals("PausedTooRecently");
   }
 
-  /** Returns whether the contract is not paused, and names a later end of its cooldown. */
+  /**
+   * Returns whether the contract is not paused, and the refusal says that the guardian's cooldown
+   * between pauses ends after {@code time}.
+   */
   private boolean coolsDownBeyond(RefusedException refusal, BigInteger time) throws IOException {
     return cooldownEnd(refusal).filter(end -> end.compareTo(time) > 0).isPresent() && !isPaused();
   }

@@ -91,7 +91,8 @@ public record EvmRoles(DeployedChain deployment) implements RolePort {
   }
 
   private Nominee inspectContract(String address) throws IOException {
-    // Other contracts name the registry too, so only an administrator counts as the council.
+    // A Council is recognized by the registry address that it returns, but other contracts return
+    // it too. The address must therefore also be a current administrator.
     if (deployment.admins().stream().anyMatch(admin -> isSame(admin, address))
         && deployment.council(address).isPresent()
         && CouncilClient.hasReleasedCode(deployment, address)) {
@@ -114,7 +115,7 @@ public record EvmRoles(DeployedChain deployment) implements RolePort {
     return "a " + owners.threshold() + "-of-" + count + " Safe owned by " + shown;
   }
 
-  /** Returns one call for each of the given contracts. */
+  /** Returns the changes that give a role to an account, one for each of the given contracts. */
   public static List<Change> assign(
       WritableChain chain, Role role, AccountAddress account, Set<Part> parts) throws IOException {
     List<Change> changes = new ArrayList<>();
@@ -159,7 +160,10 @@ public record EvmRoles(DeployedChain deployment) implements RolePort {
     }
   }
 
-  /** The Outbox is last, because commands take its administrator for the chain's. */
+  /**
+   * Returns the contracts that store roles, in the order in which a role is transferred. The Outbox
+   * is last, because commands treat its administrator as that of the whole chain.
+   */
   private static Map<Part, GuardedReader> contracts(DeployedChain chain) {
     Map<String, GuardedReader> guarded = chain.guardedReaders();
     Map<Part, GuardedReader> contracts = new LinkedHashMap<>();

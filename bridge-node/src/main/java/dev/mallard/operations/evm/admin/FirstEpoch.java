@@ -159,8 +159,9 @@ public final class FirstEpoch {
 
   /**
    * Returns the step that begins the epoch with the reviewed candidates. The contract compares only
-   * their number and total stake, so this compares each key and stake while registration is closed.
-   * It compares the resulting set too, because the transaction has no deadline.
+   * their number and total stake, so the step first compares each key and stake while registration
+   * is closed. The transaction has no deadline and may be mined after registration reopens, so the
+   * step also checks the resulting validator set.
    */
   private Step planActivation() {
     int count = candidates.included().size();
@@ -168,7 +169,7 @@ public final class FirstEpoch {
         candidates.included().stream()
             .map(one -> one.key().toHex() + "=" + one.stake())
             .collect(Collectors.joining(" "));
-    // The chain cannot estimate the call before the plan's other steps.
+    // The chain cannot estimate this call's gas until the plan's earlier steps have run.
     Work activate =
         deployment
             .transaction(
@@ -189,7 +190,10 @@ public final class FirstEpoch {
         .permanent(PermanentEffects.FIRST_EPOCH);
   }
 
-  /** Compares the first epoch with the candidates that a recorded activation names, if any. */
+  /**
+   * If an earlier run has recorded the transaction that began the first epoch, checks that the
+   * epoch has the candidates that the administrator reviewed in that run.
+   */
   public static void verifyRecorded(WritableChain deployment) throws IOException {
     String prefix = labelPrefix(deployment);
     Optional<TransactionRecord> activation = deployment.wallet().history().newest(prefix);
@@ -217,7 +221,8 @@ public final class FirstEpoch {
           begun,
           "The epoch has begun with the changed set: unless you trust it, deploy new contracts");
     } catch (Refusal changed) {
-      // An administrator who trusts the set repeats the command.
+      // Deleting the record lets an administrator who trusts the changed set proceed by repeating
+      // the command.
       deployment.wallet().history().forget(labelPrefix(deployment));
       throw changed;
     }

@@ -18,15 +18,16 @@ import java.util.TreeSet;
 import java.util.stream.LongStream;
 
 /**
- * Selects a bounded number of a council's proposals to read. Each costs a request, and one
- * validator can make any number of them. In such a flood, the approval events show which proposals
- * each validator backs, and each validator gets the same share of the reads.
+ * Selects a bounded number of a council's proposals to read. Each proposal costs an RPC request,
+ * and one validator can flood the council with any number of them. If there are too many, the
+ * approval events show which proposals each validator has approved, and each validator gets an
+ * equal share of the reads.
  */
 final class ProposalSelection {
   /** Up to this many unexpired proposals, all are read. */
   static final int PROPOSALS_MAX = 1_000;
 
-  /** The largest share of one validator. */
+  /** The most proposals that are read for one validator when there are too many to read all. */
   private static final int PER_VALIDATOR_MAX = 32;
 
   private final DeployedChain chain;
@@ -53,8 +54,8 @@ final class ProposalSelection {
    * Returns the ids to read, newest first. Proposals expire in the order of their ids, so the
    * caller stops at the first expired one.
    *
-   * @param voter a key all of whose approvals are included, because it must not back a second
-   *     proposal
+   * @param voter a bridge key whose approved proposals are all included, so that the caller does
+   *     not approve a second proposal with that key unawares
    * @throws IOException also if that key has too many approvals
    */
   List<Long> ids(Optional<BridgeAddress> voter) throws IOException {

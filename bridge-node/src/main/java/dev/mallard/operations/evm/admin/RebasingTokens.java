@@ -9,9 +9,9 @@ import java.util.Optional;
 import org.web3j.crypto.Hash;
 
 /**
- * Recognizes tokens whose balances change without a transfer. An escrow books fixed amounts, so it
- * would strand such a token's gains, and leave its losses to the last holders. ERC-20 has no
- * standard sign of this, so a token of an unknown design passes.
+ * Recognizes tokens whose balances change without a transfer. An escrow records fixed amounts, so
+ * such a token's gains could never be withdrawn, and its losses would fall on the last holders.
+ * ERC-20 has no standard way to detect rebasing, so a token of an unknown design is not recognized.
  */
 public final class RebasingTokens {
   /** Views that convert between balances and the shares behind them. */
@@ -32,7 +32,8 @@ public final class RebasingTokens {
   public static Optional<String> objection(ChainClient chain, BridgeAddress token)
       throws IOException {
     for (String view : VIEWS) {
-      // A fallback function that answers every call shows nothing.
+      // A fallback function can answer any call, so the view counts only if a made-up function
+      // returns nothing of the same form.
       if (returnsWord(chain, token, view)
           && !returnsWord(chain, token, "mallardUnknownFunction()")) {
         return Optional.of(

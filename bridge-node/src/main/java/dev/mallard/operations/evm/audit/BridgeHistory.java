@@ -36,9 +36,10 @@ import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.utils.Numeric;
 
 /**
- * The tokens, payouts and claims on one chain, which can only be listed by scanning its logs. An
- * RPC keeps a block's state only briefly, and a full scan may take longer. The audit therefore
- * scans first, then chooses the block to audit, and scans only the few blocks added in between.
+ * The tokens, payouts and claims (rights to a refund after a cancelled payout) on one chain, which
+ * can only be listed by scanning its logs. An RPC keeps a block's state only briefly, and a full
+ * scan may take longer. The audit therefore scans first, then chooses the block to audit, and scans
+ * only the few blocks added in between.
  */
 final class BridgeHistory {
   private static final List<Hash32> BRIDGE_EVENTS =
@@ -70,8 +71,9 @@ final class BridgeHistory {
   private final Map<Long, Long> refusedAnswers = new TreeMap<>();
 
   /**
-   * The claims that were opened on this chain for the audited connection. Each is identified by the
-   * hash of the incoming entry that caused it, and maps to its latest subject.
+   * The claims to a refund that were opened on this chain for the audited connection. The key is
+   * the hash of the incoming entry that caused the claim. The value is the latest hash or refund ID
+   * by which the claim names the outgoing entry that must be proven.
    */
   private final Map<Hash32, Hash32> claims = new LinkedHashMap<>();
 
@@ -168,7 +170,9 @@ final class BridgeHistory {
     return List.copyOf(wrappedContracts);
   }
 
-  /** Reads the accounts at a pinned block, beyond which no log must have been scanned. */
+  /**
+   * Reads the token accounts at a pinned block. No log of a later block may have been scanned yet.
+   */
   TokenAccounts accounts(PinnedChain pinned) throws IOException {
     extend(pinned);
     return new TokenAccounts(

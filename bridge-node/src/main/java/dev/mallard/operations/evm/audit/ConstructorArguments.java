@@ -26,8 +26,9 @@ import org.web3j.crypto.ContractUtils;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * Recovers the arguments with which a contract was created. Most remain in its code or storage. The
- * first holders of roles and the first QBFT headers do not, and come from the creation transaction.
+ * Recovers the arguments with which a contract was created. Most can be read from its code or
+ * storage. The initial holders of roles and the initial QBFT block headers cannot, so they are read
+ * from the creation transaction.
  */
 public final class ConstructorArguments {
   private ConstructorArguments() {}
@@ -38,13 +39,19 @@ public final class ConstructorArguments {
   /** The sender of a creation transaction, and its arguments in hex without a prefix. */
   public record Sent(BridgeAddress creator, String arguments) implements Search {}
 
-  /** The reasons for which a search finds no creation from the release's code. */
+  /** The reasons why no transaction is found that created the contract from a release's code. */
   public enum Gap implements Search {
     NO_LOG,
     NO_TRANSACTION,
-    /** The oldest log is from a call: to a factory, or a later one if older logs are pruned. */
+    /**
+     * The contract's oldest log comes from a call, not from a creation. Either a factory created
+     * the contract, or the RPC has pruned the older logs.
+     */
     NO_CREATION,
-    /** A transaction has created the contract from other code. No other RPC can change that. */
+    /**
+     * The creation transaction was found, but it has other code than the release. Using another RPC
+     * cannot change this result.
+     */
     OTHER_CODE
   }
 
@@ -156,7 +163,10 @@ public final class ConstructorArguments {
         : Gap.OTHER_CODE;
   }
 
-  /** A call to a factory can carry the release's creation code as data, and create other code. */
+  /**
+   * Returns whether the transaction itself created the contract at the address. Matching data is
+   * not enough: a call to a factory can carry the release's creation code, and create other code.
+   */
   private static boolean creates(EvmTransaction sent, BridgeAddress address) {
     return sent.call().to().isEmpty()
         && sent.nonce()

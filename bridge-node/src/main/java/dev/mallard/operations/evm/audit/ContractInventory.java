@@ -32,14 +32,19 @@ import java.util.Set;
 public final class ContractInventory {
   private static final String NO_CODE = "0x";
 
-  /** The registry's owner of a key that was withdrawn, and of one that was slashed. */
+  /**
+   * The placeholders that the registry returns as the owner of a withdrawn and of a slashed key.
+   */
   private static final Set<BridgeAddress> NO_OWNER =
       Set.of(BridgeAddress.ZERO, BridgeAddress.fromHex("0x" + "ff".repeat(20)));
 
-  /** The results of the last call. */
+  /** The contracts that the previous call of {@link #read} listed. */
   private List<Item> previous = List.of();
 
-  /** The owners of the last call's bridge keys. A key keeps its owner while it is registered. */
+  /**
+   * The owner of each bridge key that the previous read saw. It can be cached, because a key keeps
+   * its owner while it is registered.
+   */
   private Map<BridgeAddress, BridgeAddress> owners = Map.of();
 
   /** A contract of the deployment, with its code if a release has that code. */
@@ -84,7 +89,7 @@ public final class ContractInventory {
             .stream()
             .map(log -> TokenBridgeReader.BRIDGED_REGISTERED.decode(log).token())
             .toList();
-    // The RPC may have pruned the first block's state during the scan.
+    // During the scan, the RPC may have pruned the state of the block at which the scan began.
     PinnedChain pinned = start.advance();
     ContractInventory inventory = new ContractInventory();
     Pass pass = inventory.new Pass(pinned);
@@ -118,7 +123,10 @@ public final class ContractInventory {
     return previous;
   }
 
-  /** Several releases can have the same code, with sources that differ. */
+  /**
+   * Chooses among the builds that match a contract's code: the preferred build, or else the first.
+   * Several releases can compile to the same code from different sources.
+   */
   private static Optional<DeployedCode> choose(
       List<DeployedCode> builds, Optional<Compilation> preferred) {
     return builds.stream()
@@ -142,7 +150,8 @@ public final class ContractInventory {
 
     void addAll(Collection<BridgeAddress> wrappedTokens) throws IOException {
       ChainFile file = pinned.file();
-      // A later release has unknown code, but any contract can claim a later version.
+      // Unknown code with a newer version may be from a later release. But any contract can report
+      // such a version, so the code counts as unverified.
       Status otherwise =
           ContractsVersion.CURRENT.isOlderThan(pinned.version())
               ? Status.UNVERIFIED
@@ -159,7 +168,8 @@ public final class ContractInventory {
         add("BridgedToken", token, otherwise);
       }
       addStakeModule();
-      // Any contract may be an administrator, and a later release can add a Council or a gateway.
+      // Unknown code is not a mismatch here: any contract may be an administrator, and a later
+      // release can add a Council or a gateway.
       for (String admin : pinned.admins()) {
         if (pinned.council(admin).isPresent()) {
           add("Council", BridgeAddress.fromHex(admin), Status.UNKNOWN);
@@ -170,7 +180,10 @@ public final class ContractInventory {
       }
     }
 
-    /** The Outbox differs between releases, and the TokenBridge between EVM versions. */
+    /**
+     * Returns the build from which the bridge was deployed. It takes two contracts to identify it:
+     * the Outbox's code differs between releases, and the TokenBridge's between EVM versions.
+     */
     private Optional<Compilation> deployedCompilation() throws IOException {
       List<Compilation> ofBridge = compilations("TokenBridge", pinned.file().bridge());
       return compilations("Outbox", pinned.file().outbox()).stream()
@@ -203,7 +216,10 @@ public final class ContractInventory {
       }
     }
 
-    /** Any key can create an account, so only those of the current validator set are read. */
+    /**
+     * Adds the ValidatorAccount contracts of the current validators. Others are not read, because
+     * any key can create such an account.
+     */
     private void addValidatorAccounts() throws IOException {
 
       Map<BridgeAddress, BridgeAddress> current = new LinkedHashMap<>();
@@ -222,7 +238,8 @@ public final class ContractInventory {
 
     /** Adds the listed routes, the tokens that they have created, and the listed gas pools. */
     void addApplications() throws IOException {
-      // The gateway's release says nothing about theirs.
+      // Routes and gas pools may come from any release, so the release of the contracts listed so
+      // far is not preferred for them.
       preferred = Optional.empty();
       for (BridgeAddress route : pinned.file().applications().routes()) {
         Item item = add("TokenRoute", route, Status.UNKNOWN);
@@ -238,7 +255,8 @@ public final class ContractInventory {
     }
 
     private void addGateway(BridgeAddress address) throws IOException {
-      // The address must also prove the constructor and the Outbox, as for the gateway's commands.
+      // Matching code is not enough. As in the gateway's commands, the address must also show that
+      // a release's constructor created the gateway for this Outbox.
       if (!recognized.containsKey(address) && GatewayContract.find(pinned).isEmpty()) {
         items.add(Item.unknown("Gateway", address, Status.UNKNOWN));
         return;

@@ -20,7 +20,9 @@ import org.web3j.utils.Numeric;
 final class DerivedImmutables {
   private DerivedImmutables() {}
 
-  /** Returns whether each of them has the value that the release's constructor would give it. */
+  /**
+   * Returns whether each such immutable has the value that the release's constructor would give it.
+   */
   static boolean areCorrect(PinnedChain chain, BridgeAddress address, DeployedCode code)
       throws IOException {
     for (var variable : code.immutables().entrySet()) {

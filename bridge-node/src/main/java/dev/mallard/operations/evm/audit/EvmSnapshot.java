@@ -58,7 +58,7 @@ public final class EvmSnapshot implements Snapshot {
   private final StreamEnds streams;
   private @Nullable List<BigInteger> destinations;
 
-  /** The state that a snapshot shares with those that advance from it. */
+  /** The state that a snapshot shares with the later snapshots that {@link #advance} creates. */
   private record Series(
       RsmId remote,
       Function<PinnedChain, Deployment> ports,
@@ -84,7 +84,12 @@ public final class EvmSnapshot implements Snapshot {
     series.blocks().add(pinned);
   }
 
-  /** Reads a pinned block. {@code ports} creates the ports that read such a block. */
+  /**
+   * Creates a snapshot of a pinned block.
+   *
+   * @param ports creates the {@link Deployment} through which the contracts are read at a pinned
+   *     block
+   */
   public static Snapshot pin(
       PinnedChain block, RsmId remote, Scope scope, Function<PinnedChain, Deployment> ports)
       throws IOException {
@@ -151,7 +156,8 @@ public final class EvmSnapshot implements Snapshot {
   @Override
   public boolean isCanonical() throws IOException {
     for (PinnedChain read : series.blocks()) {
-      // If a reorg has shortened the chain, the history includes blocks beyond the snapshot.
+      // A block that was read earlier can be higher than the snapshot's only if a reorg has
+      // shortened the chain.
       if (read.block() > pinned.block() || !read.isCanonical()) {
         return false;
       }
@@ -171,8 +177,8 @@ public final class EvmSnapshot implements Snapshot {
   }
 
   /**
-   * An RPC that lacks these logs may also lack those that list the tokens, so this fails instead of
-   * reporting a gap.
+   * Passes the sent entries to the reader, newest first. It throws if a log is missing, instead of
+   * reporting a gap, because such an RPC may also lack the logs that list the tokens.
    */
   @Override
   public Optional<String> readSent(Predicate<OutboxEntry> reader) throws IOException {
@@ -213,7 +219,7 @@ public final class EvmSnapshot implements Snapshot {
       return new Lookup.NotYet<>();
     }
     Log delivery = lastDelivery();
-    // They differ if a rewind has undone the last delivery ([EPOCH-9]).
+    // The accumulators differ if the Inbox was rewound to before its last delivery ([EPOCH-9]).
     return InboxReader.DELIVERED.decode(delivery).acc().equals(streams.accepted().acc())
         ? new Lookup.Found<>(certificateOf(delivery))
         : new Lookup.NotYet<>();

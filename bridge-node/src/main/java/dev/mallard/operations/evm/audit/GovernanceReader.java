@@ -43,7 +43,7 @@ public final class GovernanceReader {
   private final Instant now;
   private final List<Notice> notices = new ArrayList<>();
 
-  /** The proposals that may have amounts, by the index of their notice. */
+  /** The proposals whose calls may contain token amounts, by their position in {@link #notices}. */
   private final Map<Integer, CouncilReader.Proposal> proposals = new TreeMap<>();
 
   private GovernanceReader(PinnedChain pinned) {
@@ -51,7 +51,10 @@ public final class GovernanceReader {
     this.now = now(pinned);
   }
 
-  /** Uses the wall clock if it is later, because an idle chain's newest block may be old. */
+  /**
+   * Returns the current time: the pinned block's time, or the wall clock if that is later, because
+   * an idle chain's newest block may be old.
+   */
   public static Instant now(PinnedChain pinned) {
     Instant wall = Instant.now();
     return wall.isAfter(pinned.time()) ? wall : pinned.time();
@@ -213,7 +216,7 @@ public final class GovernanceReader {
             + ready.map(time -> " is approved, executable from " + time).orElse(" awaits approval")
             + ": "
             + (call.length() > CALL_CHARS_MAX ? call.substring(0, CALL_CHARS_MAX) + "..." : call);
-    // Calls with amounts are short, and the data of a long call need not stay in memory.
+    // Only short calls contain token amounts, so a long call's data need not stay in memory.
     if (call.length() <= CALL_CHARS_MAX) {
       proposals.put(notices.size(), proposal);
     }
@@ -221,8 +224,9 @@ public final class GovernanceReader {
   }
 
   /**
-   * Appends the amounts in tokens to each proposal's exact arguments. This runs after all other
-   * reads, so that a token that stalls the RPC cannot hide a notice.
+   * Appends readable token amounts to the text of each proposal, after its raw arguments. This runs
+   * after all other reads, so that a token contract that stalls the RPC cannot keep another
+   * governance action from being reported.
    */
   private void appendAmounts(ProposalTokens tokens) {
     proposals.forEach((index, proposal) -> {

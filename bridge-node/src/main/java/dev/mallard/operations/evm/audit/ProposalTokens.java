@@ -32,7 +32,10 @@ public final class ProposalTokens {
     this.cache = cache;
   }
 
-  /** Returns a cache for all polls of a chain, so that a failed read does not change a notice. */
+  /**
+   * Returns a cache to share between all polls of a chain, so that a failed read of a token does
+   * not change the text that describes a proposal.
+   */
   public static Map<BridgeAddress, TokenMetadata> newCache() {
     return BoundedMap.lru(CACHED_MAX);
   }

@@ -46,7 +46,10 @@ import org.web3j.utils.Numeric;
  * scanned once. It keeps the newest records of the audited connection in memory.
  */
 final class RouteHistory {
-  /** The events that this class reads, besides those that change the route's intake. */
+  /**
+   * The events that this class reads, besides those from which {@link RouteIntake} sums the amounts
+   * that the route has taken in and paid out.
+   */
   private static final List<Hash32> EVENTS =
       List.of(
           TokenRouteReader.TRANSFER_REJECTED.topic(),
@@ -121,7 +124,8 @@ final class RouteHistory {
     var blocks = pinned.chain().blocks();
     List<Hash32> topics = Stream.concat(EVENTS.stream(), RouteIntake.topics().stream()).toList();
     LogSearch ofRoute = blocks.logs(List.of(address), List.of(topics));
-    // Only the entry has a transfer's refund address.
+    // The Outbox's logs are read too, because only the Outbox entry has a transfer's refund
+    // address.
     LogSearch ofOutbox =
         blocks.logs(
             List.of(pinned.file().outbox()),
@@ -151,7 +155,8 @@ final class RouteHistory {
   }
 
   private void onSent(SentSearch.Sent entry) {
-    // A rejection is too short to be read as a transfer.
+    // A route also sends messages that reject a transfer. Their payload is too short to decode as a
+    // transfer, so they are skipped.
     TokenTransfer.read(entry.entry().payload())
         .map(payload -> RouteTransfer.of(entry.id(), payload))
         .ifPresent(transfer ->
@@ -163,8 +168,8 @@ final class RouteHistory {
   }
 
   /**
-   * Reads the state at a pinned block, up to which the logs must have been scanned. All waiting
-   * payouts count as omitted.
+   * Reads the route's accounts at a pinned block, up to which the logs must have been scanned. The
+   * delayed payouts are not read, and are marked as omitted; see {@link #withWaitingPayouts}.
    */
   RouteAccounts accounts(PinnedChain pinned) throws IOException {
     RouteContract route = new RouteContract(pinned, address);
@@ -211,8 +216,8 @@ final class RouteHistory {
       }
       Optional<Payout> stored = pinned.read(route.payouts().waiting(delay.getKey()));
       if (stored.isEmpty()) {
-        // It is void, which no event says after a rewind. The next audit reads an older one
-        // instead.
+        // A rewind of the Inbox has voided this payout, which no event reports. Dropping its record
+        // lets the next audit read an older payout instead.
         var _ = records.onEnded(delay.getKey());
         continue;
       }

@@ -25,7 +25,8 @@ final class RouteRecords {
   /**
    * The transfer for which a payout or a refund is made.
    *
-   * @param isAudited whether the audited connection's other chain has caused it
+   * @param isAudited whether the payout or refund comes from the remote chain that is being
+   *     audited, rather than from a third chain
    */
   record Delay(boolean isAudited, long index, boolean isRefund) {
     Omitted omitFrom(Omitted others) {
@@ -69,7 +70,10 @@ final class RouteRecords {
     }
   }
 
-  /** Removes a waiting payout, and returns its record unless that was dropped. */
+  /**
+   * Removes a waiting payout and returns its record, or empty if the record was already dropped,
+   * for example for lack of capacity.
+   */
   Optional<Delay> onEnded(long id) {
     return Optional.ofNullable(waiting.remove(id));
   }
@@ -87,7 +91,10 @@ final class RouteRecords {
     return List.copyOf(paid);
   }
 
-  /** Returns the newest message that reports each rejected transfer. */
+  /**
+   * Maps the key of each rejected transfer to the index of the newest message that reported the
+   * rejection to the transfer's source.
+   */
   Map<Hash32, Long> rejections() {
     return rejections.entrySet().stream()
         .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, one -> one.getValue().message()));

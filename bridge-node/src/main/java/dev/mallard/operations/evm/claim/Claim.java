@@ -29,8 +29,9 @@ import java.util.Optional;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
 /**
- * Settles one open claim for a cancelled payout, by proving that this chain's Outbox sent the entry
- * that the claim refers to ([DLV-6]). An instance is used once.
+ * Settles one open claim: the right to a refund for a genuine transfer whose payout was cancelled.
+ * It does so by proving that this chain's Outbox sent the entry that the claim refers to ([DLV-6]).
+ * An instance is used once.
  */
 final class Claim {
 
@@ -70,10 +71,12 @@ final class Claim {
               + " is blocked: the Inbox was rewound, and its cancellation must be delivered"
               + " again.");
     }
-    // Only a transfer's refund runs untrusted code.
+    // The gas is limited only if the claim refunds a transfer, because only a refund runs untrusted
+    // code.
     boolean paysRefund = !isForRefund && !sent.entry().has(OutboxEntry.SYSTEM);
     RefundGas limit = paysRefund ? gas : RefundGas.UNLIMITED;
-    // The call needs a search of the logs, which must not delay or fail the listing of claims.
+    // Building the call needs a search of the logs. It is deferred, so that the search cannot delay
+    // or fail the listing of claims.
     Work settle =
         new Work.Deferred(
             () -> call(limit).then(receipt -> nextSteps = nextSteps(receipt)),
@@ -113,10 +116,11 @@ final class Claim {
     return before == 0 ? Hash32.ZERO : new SentSearch(deployment, remote).require(before).acc();
   }
 
-  /** Says whether a transaction has paid or delayed the refund of a transfer. */
+  /** Returns a line for the user if the transaction has paid or delayed a transfer's refund. */
   static List<String> describeRefund(ChainFile chain, MessageId id, TransactionReceipt receipt)
       throws IOException {
-    // The token and the refund's recipient can log events of the same form.
+    // Only the TokenBridge's logs count, because the token and the refund's recipient can emit
+    // events of the same form.
     var logs =
         receipt.getLogs().stream()
             .filter(log ->

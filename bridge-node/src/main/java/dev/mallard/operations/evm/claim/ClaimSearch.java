@@ -28,8 +28,8 @@ import java.util.Set;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * Finds one chain's open claims that concern a remote chain. For each claim it also finds the
- * Outbox entry that must be proven to settle the claim.
+ * Finds one chain's open claims, the rights to a refund after a cancelled payout, that concern a
+ * remote chain. For each claim it also finds the Outbox entry that must be proven to settle it.
  */
 public final class ClaimSearch {
   private final WritableChain deployment;

@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * One backward search through the entries that an Inbox has accepted. Only an externally owned
- * account can deliver, so they are always in the transactions' call data.
+ * One backward search through the entries that an Inbox has accepted. The entries are always in the
+ * delivery transactions' call data, because only an externally owned account can deliver.
  */
 public final class DeliverySearch {
   private static final int ENTRIES_MAX = 100_000;
@@ -28,7 +28,10 @@ public final class DeliverySearch {
   private final Predicate<LoggedEntry> match;
   private final long last;
 
-  /** The delivery that is read next, once the one before it has supplied the accumulator. */
+  /**
+   * The delivery whose entries are searched next. Checking them needs the accumulator after the
+   * preceding delivery, so the backward scan must first reach that delivery's log.
+   */
   private Optional<Log> next = Optional.empty();
 
   private Optional<LoggedEntry> found = Optional.empty();
@@ -55,7 +58,8 @@ public final class DeliverySearch {
     InboxReader.Delivered delivery = InboxReader.DELIVERED.decode(log);
     long wanted =
         next.map(later -> InboxReader.DELIVERED.decode(later).firstIndex() - 1).orElse(last);
-    // This also skips the deliveries that a rewind has undone.
+    // Skips the deliveries that begin after the wanted entry. They include those that were undone
+    // when the Inbox was rewound.
     if (delivery.firstIndex() > wanted) {
       return false;
     }

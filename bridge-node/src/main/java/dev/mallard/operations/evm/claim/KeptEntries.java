@@ -41,12 +41,16 @@ import java.util.TreeSet;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
 /**
- * Retries the entries that an Inbox keeps after a failure: messages whose sender asked for that,
- * and responses that the sending contract failed to handle.
+ * Retries the entries that an Inbox stores, or <i>keeps</i>, after their execution has failed.
+ * These are messages whose sender asked for a retry to be possible, and responses that the sending
+ * contract failed to handle.
  */
 public record KeptEntries(WritableChain deployment) {
 
-  /** Returns the retry of an incoming message, or of the response to an outgoing one, if kept. */
+  /**
+   * Returns the retry of an incoming message, or of the response to an outgoing message. Returns
+   * empty if the Inbox stores no such entry for a retry.
+   */
   public Optional<Retry> find(MessageId id, EntryLog incoming) throws IOException {
     if (!id.stream().destination().equals(deployment.id())) {
       return response(keptResponses(id, incoming));
@@ -55,7 +59,8 @@ public record KeptEntries(WritableChain deployment) {
     if (!isKept(message)) {
       return Optional.empty();
     }
-    // A refund gets the same checks under its own ID as under its transfer's.
+    // The entry may be a response that refunds a transfer. It then gets the same checks as if the
+    // user had given the transfer's ID.
     Optional<AnswerPayload> refund =
         message.answer().filter(answer -> answer.sender().equals(deployment.file().bridge()));
     Optional<Retry> retry = Optional.empty();
@@ -89,7 +94,11 @@ public record KeptEntries(WritableChain deployment) {
     return retry(Retry.responseName(id, kept.id()), kept);
   }
 
-  /** An administrator retries a forged refund during a pause, in order to cancel it. */
+  /**
+   * Returns the retry of the refund for a forged copy of a transfer. An administrator retries it
+   * while payouts are paused, so that the refund is delayed and can be cancelled. Without such a
+   * pause, the retry carries a warning.
+   */
   private Retry forgedRefund(KeptResponses responses, LoggedEntry kept) throws IOException {
     MessageId id = responses.id();
     if (responses.message().isEmpty()) {
@@ -117,7 +126,10 @@ public record KeptEntries(WritableChain deployment) {
     return new SentSearch(deployment, number(id.stream().destination())).at(id.index());
   }
 
-  /** Returns the refunds whose answer is kept: those of one transfer, or else the payer's own. */
+  /**
+   * Returns the refunds that failed, and whose response the Inbox stores for a retry. They are
+   * those of the transfer {@code only} or, without it, all that go to the wallet's own account.
+   */
   public List<Claimable> refunds(ClaimStreams streams, Optional<TransferEntry> only) {
     List<Claimable> found = new ArrayList<>();
     List<IOException> failures = new ArrayList<>();
@@ -150,7 +162,10 @@ public record KeptEntries(WritableChain deployment) {
     return found;
   }
 
-  /** Returns the indexes of the sent messages that have a failed response. */
+  /**
+   * Returns the indexes of the sent messages whose sender failed to handle a response. With {@code
+   * only}, returns that transfer's index unchecked, if it went to {@code remote}.
+   */
   private Set<Long> unhandled(RsmId remote, Optional<TransferEntry> only) throws IOException {
     if (only.isPresent()) {
       MessageId id = only.get().id();
@@ -164,8 +179,8 @@ public record KeptEntries(WritableChain deployment) {
 
   /**
    * Maps the incoming index of each failed response that was not retried to its message's index,
-   * oldest first. A message can have several responses, and a forged one that was handled says
-   * nothing of the others.
+   * oldest first. Each response is tracked separately: a message can have several, and the genuine
+   * response may have failed although a forged one was handled.
    */
   private Map<Long, Long> failedResponses(EventQuery answers) throws IOException {
     Map<Long, Long> failed = new TreeMap<>();
@@ -248,7 +263,7 @@ public record KeptEntries(WritableChain deployment) {
     }
     MessageId first = responses.unsent().getFirst();
     RsmId remote = first.stream().source();
-    // A rewind has removed the entries beyond the Inbox's count.
+    // An index beyond the Inbox's count means that the Inbox was rewound, which removed the entry.
     if (first.index() > deployment.inboxStream(remote).accepted().count()) {
       return Optional.empty();
     }
@@ -267,7 +282,8 @@ public record KeptEntries(WritableChain deployment) {
   /**
    * Plans the retry of an entry.
    *
-   * @param named the ID with which the user can lift the limit on the gas
+   * @param named the ID that the user can pass to {@code mallard claim} to retry without a bound on
+   *     the gas
    */
   private Retry retry(
       String name,

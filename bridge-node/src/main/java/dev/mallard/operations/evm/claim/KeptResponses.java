@@ -12,20 +12,21 @@ import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The failed responses that name one outgoing message. There can be several, because the other
- * chain also answers forged messages, which have the indexes of genuine ones.
+ * The responses with one outgoing message's index that the sending contract failed to handle. There
+ * can be several, because the other chain also answers forged messages, which have the indexes of
+ * genuine ones.
  *
  * @param message the message, unless the RPC lacks its log
- * @param kept the entries that the Inbox keeps and the other chain has sent, oldest first. Those of
- *     a chain that prunes its blocks are the Inbox's own copies, which may be forged
+ * @param kept the responses that the Inbox stores for a retry and the other chain has sent, oldest
+ *     first. If that chain prunes its blocks, they are the Inbox's own copies, which may be forged
  * @param unsent the responses whose indexes the other chain has not reached, lowest first
  */
 record KeptResponses(
     MessageId id, Optional<OutboxEntry> message, List<LoggedEntry> kept, List<MessageId> unsent) {
 
   /**
-   * Returns the response to the message itself. Without the message, any response counts, except a
-   * refund by the given TokenBridge.
+   * Returns the response to the genuine message, rather than to a forged copy. If the RPC lacks the
+   * message, returns the oldest response that is not addressed to the given TokenBridge.
    */
   Optional<LoggedEntry> genuine(BridgeAddress bridge) {
     return message.isPresent()

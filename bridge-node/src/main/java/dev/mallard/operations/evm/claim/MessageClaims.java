@@ -17,8 +17,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The claims for messages whose destination has reported their failure by a cancellation ([AVM-4]).
- * Only the source is read.
+ * The claims for failed messages. A destination can report a message's failure by sending a
+ * cancellation ([AVM-4]), which opens a claim on the source. Settling the claim runs the callback
+ * of the message's sender. Only the source chain is read.
  */
 public record MessageClaims(WritableChain source) {
   /** Returns the settlement of one message's claim, or the reason why there is none. */
@@ -45,7 +46,8 @@ public record MessageClaims(WritableChain source) {
     Claimable claim =
         new Claim(source, message.cause().orElseThrow(), sent, /* isForRefund= */ false)
             .toClaimable(RefundGas.UNLIMITED);
-    // The next steps of a token claim do not apply to whatever the callback logs or sends.
+    // The follow-up hints are dropped. They are derived from the logs of a token refund, and a
+    // callback may log or send anything.
     return claim instanceof Claimable.Due due ? new Claimable.Due(due.plan(), List::of) : claim;
   }
 

@@ -19,13 +19,22 @@ enum RefundGas {
   /** For a refund that the command has found by itself. */
   LIMITED;
 
-  /** The Inbox requires this gas, its {@code RETRY_GAS}, to be available in any case. */
+  /**
+   * The gas that the Inbox requires to be available for every claim or retry, however little is
+   * used. It equals the contract's {@code RETRY_GAS}.
+   */
   private static final long RETRY_GAS = 2_000_000;
 
-  /** The most gas beyond that, at Prague's costs. */
+  /**
+   * The most gas that a limited call may need beyond {@link #RETRY_GAS}, at the gas costs of the
+   * Prague fork.
+   */
   private static final long FURTHER_GAS_MAX = 1_000_000;
 
-  /** The gas of a claim or a retry beyond {@link #RETRY_GAS}, at Prague's costs. */
+  /**
+   * The gas beyond {@link #RETRY_GAS} that a plan assumes if the call cannot be simulated, at the
+   * gas costs of the Prague fork.
+   */
   private static final long FURTHER_GAS = 300_000;
 
   /**

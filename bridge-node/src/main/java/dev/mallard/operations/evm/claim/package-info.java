@@ -1,4 +1,4 @@
-/** Claims, waiting payouts and retries on EVM chains. */
+/** Settles claims to refunds after cancelled payouts, and retries failed entries, on EVM chains. */
 @NullMarked
 package dev.mallard.operations.evm.claim;
 

@@ -19,18 +19,23 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Signs a transaction and its replacements with a local key, a remote signer or a wallet. Each
- * broadcast asks for the signature again, so this keeps them: a wallet would prompt each time, and
- * an HSM would return another hash.
+ * broadcast asks for the signature again, so this class caches the signatures. Otherwise a wallet
+ * would prompt each time, and an HSM's new signature would change the transaction's hash.
  */
 final class AccountSigner implements TransactionSigner {
   private final AccountKey key;
   private final BridgeAddress address;
   private final ChainClient chain;
 
-  /** It stays small, because replacing ends at the command's timeout. */
+  /**
+   * The signature of each version of the transaction. The map stays small, because a command stops
+   * replacing the transaction at its timeout.
+   */
   private final Map<Bytes, Bytes> signatures = new HashMap<>();
 
-  /** The wallet's last word on this transaction, so that its user is not asked again. */
+  /**
+   * The wallet's refusal to sign this transaction, remembered so that its user is not asked again.
+   */
   private @Nullable Refusal refusal;
 
   private boolean isPooled;
@@ -46,12 +51,15 @@ final class AccountSigner implements TransactionSigner {
     return address;
   }
 
-  /** Notes that a pool holds a version from an earlier run. */
+  /** Records that a mempool already holds a version of the transaction that an earlier run sent. */
   synchronized void onPooled() {
     isPooled = true;
   }
 
-  /** Returns the account's wallet if that sends transactions itself. */
+  /**
+   * Returns the account's external wallet if that wallet broadcasts transactions itself, instead of
+   * only signing them.
+   */
   Optional<WalletRpc> sendingWallet() throws IOException {
     return key instanceof WalletAccount account && account.on(chain.chainId()).sendsItself()
         ? Optional.of(account.on(chain.chainId()))
@@ -59,11 +67,11 @@ final class AccountSigner implements TransactionSigner {
   }
 
   /**
-   * Signs a version of the transaction.
+   * Signs a version of the transaction: the original, or a replacement with higher fees.
    *
-   * @throws UncheckedIOException if the first version fails, which ends the command
-   * @throws ChainUnavailableException if a later one fails; the command then waits for the earlier
-   *     ones
+   * @throws UncheckedIOException if signing the first version fails, which ends the command
+   * @throws ChainUnavailableException if signing a later version fails; the command then waits for
+   *     an earlier version to be mined
    */
   @Override
   public synchronized Bytes sign(byte[] transaction) throws ChainUnavailableException {
@@ -95,7 +103,8 @@ final class AccountSigner implements TransactionSigner {
 
   private Bytes ask(WalletRpc wallet, byte[] transaction) throws IOException {
     if (wallet.sendsItself()) {
-      // This is never sent. It gives the request an id, under which it is recorded.
+      // The wallet signs only when it sends, so this is a placeholder signature that is never
+      // broadcast. It gives the request an id, under which the request is recorded.
       Bytes scalar = Bytes32.leftPad(Bytes.wrap(address.toBytes()));
       return Bytes.concatenate(scalar, scalar);
     }

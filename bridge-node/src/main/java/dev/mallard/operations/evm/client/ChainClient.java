@@ -223,7 +223,7 @@ public final class ChainClient implements AutoCloseable {
     return currency;
   }
 
-  /** Names the native token, which no RPC method reports. */
+  /** Sets the native token's unit and symbol, which no RPC method reports. */
   public void setCurrency(Currency named) {
     currency = named;
   }
@@ -316,8 +316,8 @@ public final class ChainClient implements AutoCloseable {
 
   /**
    * Estimates a transaction's gas. The result exceeds {@link StateGas#EXECUTION_GAS_MAX} only if
-   * the transaction fails within that. A higher limit forms a reservoir, with which third-party
-   * code could spend far more than the gas limit of its call.
+   * the transaction fails with that much. Gas above it forms a reservoir for new state, from which
+   * third-party code could spend far more than the gas limit of its call.
    *
    * @param isReplacing whether the transaction takes the nonce of a pending one
    */
@@ -338,12 +338,12 @@ public final class ChainClient implements AutoCloseable {
     return response.hasError() ? gas : response.getAmountUsed().longValueExact();
   }
 
-  /** Returns the present gas for new state. A client for third parties caches it briefly. */
+  /** Returns the current gas costs of creating state. {@link #openForThirdParties} caches them. */
   public StateGas stateGas() throws IOException {
     return costs.get(chainId, node::stateGas);
   }
 
-  /** Returns the gas for new state after the chain's scheduled forks. */
+  /** Returns the gas costs of creating state once the chain's scheduled forks are active. */
   public StateGas stateGasAhead() throws IOException {
     return node.stateGasAhead();
   }

@@ -25,7 +25,8 @@ record CheckedVersion(BridgeAddress outbox, ContractsVersion version) {
   }
 
   /**
-   * Returns whether the version still holds. An Outbox reads as unversioned until it is deployed.
+   * Returns whether this cached version is valid for the Outbox at an address. "Unversioned" never
+   * is, because an Outbox that is not deployed yet also reads as unversioned.
    */
   boolean holdsFor(BridgeAddress address) {
     return outbox.equals(address) && !version.equals(ContractsVersion.UNVERSIONED);

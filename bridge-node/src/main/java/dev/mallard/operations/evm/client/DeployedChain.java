@@ -58,7 +58,7 @@ import org.web3j.tx.Contract;
  */
 public sealed class DeployedChain implements ContractViews, AutoCloseable
     permits WritableChain, PinnedChain {
-  /** Bounds a revert reason, which a token chooses. */
+  /** The length at which a token's revert reason is cut, because a token can return any text. */
   private static final int REASON_CHARS_MAX = 200;
 
   private final ChainFile file;
@@ -124,8 +124,8 @@ public sealed class DeployedChain implements ContractViews, AutoCloseable
   }
 
   /**
-   * Returns a wrapper for test networks. Use cases have the readers and {@link EncodedCall}
-   * instead.
+   * Returns the Outbox's generated wrapper, which only test networks use. Other code reads through
+   * {@link #outboxReader} and builds an {@link EncodedCall}.
    */
   public Outbox outbox() {
     return outbox;
@@ -263,7 +263,8 @@ public sealed class DeployedChain implements ContractViews, AutoCloseable
   }
 
   /**
-   * Like {@link #balance}, but says why a token that reverts or returns no number has none.
+   * Like {@link #balance}, but returns the reason instead of throwing if the token's {@code
+   * balanceOf} reverts or returns no number.
    *
    * @throws IOException if the RPC request fails
    */
@@ -356,7 +357,8 @@ public sealed class DeployedChain implements ContractViews, AutoCloseable
     try {
       return read(outboxReader().outboxAt(remote));
     } catch (IOException failed) {
-      // Reading the version downloads the Outbox's code, so only a failure is worth it.
+      // Old contracts lack this view. The version is checked only after a failure, because reading
+      // it downloads the Outbox's code.
       if (version().has(OPENING)) {
         throw failed;
       }
@@ -401,7 +403,8 @@ public sealed class DeployedChain implements ContractViews, AutoCloseable
 
   /**
    * Returns when the Inbox stops trusting a chain's validator set, or empty if it has none. The
-   * contract reports an expiry of zero both for an unknown chain and for a set that names it.
+   * contract returns zero both for an unknown chain and for a set whose expiry is zero, so that
+   * case needs a second read.
    */
   public Optional<Instant> trustedUntil(RsmId source) throws IOException {
     BigInteger end = read(inboxReader().tableEnd(BigInteger.valueOf(source.value())));

@@ -77,8 +77,8 @@ public record EventQuery(ChainClient chain, LogSearch search, long fromBlock) {
 
   /**
    * Like {@link #newest(Predicate)}, for a log that is expected in or shortly before {@code
-   * lastBlock}. The ranges grow from that one block, because the widest range of a frequent event
-   * holds megabytes of logs.
+   * lastBlock}. The search starts with that one block and requests ever wider ranges, because the
+   * widest range can hold megabytes of logs of a frequent event.
    */
   public Optional<Log> newestNear(long lastBlock, IoFunction<Log, Boolean> filter)
       throws IOException {
@@ -97,7 +97,8 @@ public record EventQuery(ChainClient chain, LogSearch search, long fromBlock) {
   }
 
   /**
-   * Like {@link #newest(Predicate)}, with a test that sends requests. Its failure ends the search.
+   * Like {@link #newest(Predicate)}, with a predicate that may send RPC requests. If the predicate
+   * throws, the search ends with its exception.
    */
   public Optional<Log> readBackUntil(IoFunction<Log, Boolean> isLast) throws IOException {
     return newest(fromBlock, chain.latestBlock(), isLast, startWait());

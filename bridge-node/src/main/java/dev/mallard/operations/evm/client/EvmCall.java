@@ -168,7 +168,8 @@ public record EvmCall(
         gas = GasEstimates.withMargin(chain, needed);
       }
       if (readsNonce) {
-        // A running node, or an equal payment, may have used the planned nonce.
+        // The planned nonce may have been used by a running node with the same key, or by an
+        // earlier identical payment.
         wallet.advanceTo(chain.nonce(wallet.address()));
       }
       return Optional.of(new TransactionTemplate(call.to(), call.wei(), call.data(), gas));

@@ -44,7 +44,8 @@ import org.web3j.protocol.core.methods.response.EthEstimateGas;
 /**
  * Signs, sends and looks up a wallet's transactions. A recorded transaction keeps its nonce.
  *
- * @param urgent the source of the run's nonces, if the run is urgent
+ * @param urgent chooses the nonces if the command is urgent, so that its transactions replace
+ *     pending ones instead of waiting behind them
  */
 record EvmTransactions(
     Wallet wallet,
@@ -53,10 +54,16 @@ record EvmTransactions(
     Contention contention,
     Optional<UrgentNonces> urgent)
     implements TransactionPort<TransactionTemplate> {
-  /** A varied gas limit is lower by less than this, which the estimate's margin covers. */
+  /**
+   * A transaction with the same hash as a recorded one gets a random gas limit, to change its hash.
+   * The limit is lowered by less than this amount, which the estimate's margin covers.
+   */
   private static final int GAS_VARIATION = 2_048;
 
-  /** After this many collisions, the lower gas limits count as used up. */
+  /**
+   * After this many hash collisions with recorded transactions, the lower gas limits count as used
+   * up, and higher ones are tried.
+   */
   private static final int LOWERINGS_MAX = 16;
 
   EvmTransactions(Wallet wallet, ChainClient chain) {
@@ -132,7 +139,8 @@ record EvmTransactions(
     TransactionTemplate call = withGas(unsigned, vary(unsigned.gas(), collisions));
     long nonce = wallet.nonce().longValueExact();
     boolean isPooled = earlier.filter(one -> one.status() == Status.POOLED).isPresent();
-    // Some nodes hide their pool, so a missing transaction may hold the nonce that looks free.
+    // The earlier transaction may be pending although its nonce looks free, because some nodes hide
+    // their mempool.
     if (earlier.isPresent() && (isPooled || earlier.get().signed().slot() == nonce)) {
       Versions old = decode(earlier.get().signed());
       Optional<Versions> higher = chain.transactions().outbid(signer, old, call);
@@ -171,8 +179,9 @@ record EvmTransactions(
     if (collisions <= LOWERINGS_MAX) {
       return collisions == 0 ? gas : gas - random.nextInt(1, GAS_VARIATION);
     }
-    // A chain that is often reset sees one payment thousands of times. The balance must cover a
-    // higher limit, so the range grows only as it fills.
+    // A chain that is often reset sees the same payment thousands of times, each of which needs its
+    // own gas limit. The balance must cover a higher limit, so the range doubles only with each
+    // further collision.
     long range = (long) GAS_VARIATION << (collisions - LOWERINGS_MAX);
     return Math.min(gas + random.nextLong(1, range), chain.transactions().gasMax());
   }
@@ -256,14 +265,21 @@ record EvmTransactions(
     return included(transaction.with(encode(versions.getLast())), mined);
   }
 
-  /** Starts the wait for a block, which an urgent transaction ends if it is behind a gap. */
+  /**
+   * Starts the wait for the transaction to be mined. An urgent transaction stops waiting if a lower
+   * nonce has been left unused, because it cannot be mined behind that gap.
+   */
   TimedWait receiptWait() {
     TimedWait wait = chain.receiptWait();
     urgent.ifPresent(nonces -> wait.endWhen(() -> nonces.mustChooseAgain(this)));
     return wait;
   }
 
-  /** Returns the equal transaction that has taken the nonce, such as a wallet's faster copy. */
+  /**
+   * Handles a nonce that another transaction has used. If that transaction makes the same call, as
+   * when a wallet has sped this one up, it is recorded and returned in this one's place. Otherwise
+   * this method throws.
+   */
   private TransactionRecord adoptCopy(
       TransactionRecord transaction,
       TransactionPort.Recorder replacements,
@@ -319,7 +335,8 @@ record EvmTransactions(
       return transaction.with(Status.MISSING); // Finishing it verifies it, and sends nothing.
     }
     Versions signed = decode(transaction.signed());
-    // Read first, so that a transaction that is mined meanwhile does not look like another's.
+    // The nonce is read before the status. In the opposite order, if the transaction were mined
+    // between the two reads, its nonce would seem to be used by another transaction.
     boolean isNonceUsed = firstOpenSlot() > signed.nonce();
     SubmissionStatus status = chain.transactions().status(signed);
     if (status instanceof SubmissionStatus.Mined mined) {
@@ -359,7 +376,10 @@ record EvmTransactions(
     return false;
   }
 
-  /** Decides a transaction's fate from the one that has its nonce in a final block. */
+  /**
+   * Determines a transaction's status by finding the transaction that used its nonce in a final
+   * block, and checking whether that one makes the same call.
+   */
   TransactionRecord followNonce(TransactionRecord transaction) throws IOException {
     Versions signed = decode(transaction.signed());
     long checkpoint = transaction.checkpoints().keySet().stream().reduce(0L, Math::max);

@@ -21,7 +21,7 @@ import org.web3j.utils.Numeric;
  */
 public final class GasEstimates {
 
-  /** The gas, at Prague's costs, of a call that changes a setting. */
+  /** The usual gas of a call that changes a setting, at the gas costs of the Prague fork. */
   private static final long SETTING_GAS = 100_000;
 
   /** The storage slots that a constructor writes. */
@@ -43,8 +43,9 @@ public final class GasEstimates {
   /**
    * Returns the gas limit for a transaction with the given estimate. It has a margin, because the
    * state may change before the transaction is mined. The margin never exceeds the chain's limit,
-   * and never crosses {@link StateGas#EXECUTION_GAS_MAX}, above which Osaka refuses a transaction
-   * and Amsterdam gives it a reservoir. It is smaller for a transaction that needs most of a block.
+   * and never crosses {@link StateGas#EXECUTION_GAS_MAX}. Above that, the Osaka fork refuses a
+   * transaction, and the Amsterdam fork lets all inner calls spend the excess on new state. The
+   * margin is smaller for a transaction that needs most of a block.
    */
   static long withMargin(ChainClient chain, long gas) throws IOException {
     long wanted =
@@ -54,7 +55,10 @@ public final class GasEstimates {
     return Math.max(gas, Math.min(wanted, chain.gasMax()));
   }
 
-  /** Returns the chain's estimate for a step, or else a bound. */
+  /**
+   * Returns a step's gas as the chain estimates it or, without an estimate, an upper bound derived
+   * from the step's usual gas.
+   */
   long of(Step step) throws IOException {
     OptionalLong estimate = step.work().cost().estimate();
     return estimate.isPresent()
@@ -69,7 +73,8 @@ public final class GasEstimates {
   }
 
   /**
-   * Returns the cost of a call that is skipped if it exceeds a bound. It is unknown in that case.
+   * Returns the cost of a call that is skipped if it needs more gas than the bound. The cost is
+   * unknown if the call would be skipped.
    */
   public Step.Cost bounded(EncodedCall call, EvmCall.GasBound bound) {
     return () -> {
@@ -84,7 +89,8 @@ public final class GasEstimates {
   public Step.Cost transfer(String to, BigInteger wei) {
     return () -> {
       OptionalLong limit = limit(to, wei, "0x");
-      // The payer may lack the amount, which the plan then reports.
+      // The simulation fails if the payer lacks the amount, which the plan reports. The cost of
+      // paying a new account is then assumed.
       return limit.isPresent()
           ? limit
           : OptionalLong.of(StateGas.TRANSACTION_GAS + chain.node().stateGas().account());
@@ -115,7 +121,8 @@ public final class GasEstimates {
                 + allowed
                 + " in a transaction: raise its block gas limit, or correct transaction-gas-max");
       }
-      // Some nodes estimate nothing for an account without funds.
+      // Some nodes estimate nothing for an account without funds. The node's gas cap is therefore
+      // blamed only if a small trial succeeds.
       if (simulated.isEmpty() && !canEstimate(gas) && canEstimate(0)) {
         throw refusal(
             name,
@@ -145,7 +152,10 @@ public final class GasEstimates {
         + bytes * (costs.codeByte() + CALLDATA_BYTE_GAS);
   }
 
-  /** Returns whether the node estimates a trial that spends nearly this gas on storage slots. */
+  /**
+   * Returns whether the RPC node can estimate this much gas. It is tested with a trial creation
+   * that spends nearly that gas on storage slots.
+   */
   private boolean canEstimate(long gas) throws IOException {
     StateGas costs = chain.node().stateGas();
     long slots = Math.max(1, (gas - gas / 32 - costs.account()) / (costs.slot() + LOOP_GAS));

@@ -23,7 +23,10 @@ public record SafeContract(ChainClient chain, String address) {
   private static final String PARAMETERS =
       "(address,uint256,bytes,uint8,uint256,uint256,uint256,address,address,";
 
-  /** The offset of the last parameter, in which alone the next two functions differ. */
+  /**
+   * The offset of the last parameter of {@code execTransaction} and {@code getTransactionHash}. All
+   * their earlier parameters are the same.
+   */
   private static final int LAST_PARAMETER = 9 * WORD;
 
   private static final Hash32 SUCCESS = topic("ExecutionSuccess");
@@ -35,7 +38,7 @@ public record SafeContract(ChainClient chain, String address) {
   /** A call that a Safe makes. */
   record Call(Bytes to, BigInteger value, Bytes data) {}
 
-  /** A Safe transaction that has succeeded, by its own hash and its event. */
+  /** A Safe transaction that has succeeded, with the Safe's own hash of it and its event log. */
   record Execution(String safeHash, Log log) {}
 
   /** A Safe's owners, and how many of them must sign. */
@@ -108,8 +111,9 @@ public record SafeContract(ChainClient chain, String address) {
   }
 
   /**
-   * Searches the whole input, because a relayer wraps the Safe's call in its own. Any executor can
-   * pad an input, so only arguments with the logged hash count.
+   * Returns whether a Safe transaction included the call. The whole input is searched, because a
+   * relayer wraps the Safe's call in its own. Any executor can append fake arguments to an input,
+   * so arguments count only if they hash to the logged Safe transaction hash.
    */
   private boolean includes(Execution execution, BigInteger nonce, Call call, long block)
       throws IOException {
@@ -132,7 +136,7 @@ public record SafeContract(ChainClient chain, String address) {
             return true;
           }
         } catch (RefusedException malformed) {
-          // The Safe has not executed arguments that it cannot decode.
+          // The Safe cannot decode these arguments, so they are not the ones that it executed.
         }
       }
     }
@@ -178,7 +182,7 @@ public record SafeContract(ChainClient chain, String address) {
     return bytes.slice(at, WORD).toUnsignedBigInteger();
   }
 
-  /** Returns the bytes that follow their length. */
+  /** Reads a length-prefixed byte string, whose 32-byte length is at offset {@code at}. */
   private static Bytes sized(Bytes bytes, int at) {
     int size = word(bytes, at).intValueExact();
     return size == 0 ? Bytes.EMPTY : bytes.slice(at + WORD, size);

@@ -25,12 +25,15 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Writes calls as a batch of Safe's Transaction Builder. A batch names no nonce and never expires,
- * so it is known not to have executed only while the Safe's nonce stays the same. That nonce is its
- * records' slot.
+ * Writes calls as a batch file for Safe's Transaction Builder. A batch names no nonce and never
+ * expires, so it is known not to have executed only while the Safe's nonce stays the same. The
+ * Safe's nonce at the export is therefore stored as the slot of each call's record.
  */
 record SafeExport(EvmTransactions port) implements ExportPort<TransactionTemplate> {
-  /** Owners must be able to review a batch, and a repeat searches for each call. */
+  /**
+   * The most calls in one batch. The Safe's owners must be able to review a batch, and a repeated
+   * command searches the chain for each call.
+   */
   private static final int CALLS_MAX = 20;
 
   private static final JsonMapper JSON = JsonMapper.shared();
@@ -68,7 +71,10 @@ record SafeExport(EvmTransactions port) implements ExportPort<TransactionTemplat
     return call(prepared).value().signum() > 0;
   }
 
-  /** Half of a transaction's gas is left for the Safe itself, and for changes of state. */
+  /**
+   * Returns whether the calls fit one batch. They may use half of a transaction's maximum gas; the
+   * rest is left for the Safe itself, and for state changes before the execution.
+   */
   @Override
   public boolean fits(List<TransactionRecord> batch) throws IOException {
     return batch.size() <= CALLS_MAX
@@ -155,7 +161,8 @@ record SafeExport(EvmTransactions port) implements ExportPort<TransactionTemplat
             .put("version", "1.0")
             .put("chainId", Long.toString(chain))
             .put("createdAt", batch.getFirst().sentMillis());
-    // Outside printable ASCII, JavaScript's escapes differ, and with them the checksum.
+    // The Transaction Builder computes the checksum in JavaScript, which escapes characters outside
+    // printable ASCII differently. Such characters are therefore replaced.
     String description =
         batch.stream()
             .map(TransactionRecord::step)

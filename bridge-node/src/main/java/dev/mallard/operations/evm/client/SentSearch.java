@@ -107,8 +107,8 @@ public record SentSearch(DeployedChain source, BigInteger destination) {
   }
 
   /**
-   * Returns those of the hashes that the entries {@code first..last} have. The caller must know
-   * that block {@code lastBlock} has these entries.
+   * Returns those of {@code hashes} that are the hash of an entry with an index from {@code first}
+   * to {@code last}. The caller must know that these entries were sent by block {@code lastBlock}.
    *
    * @throws IOException if the RPC lacks one of the entries, or serves a match from another fork
    */

@@ -23,7 +23,10 @@ import java.util.Optional;
 public final class TrustReader {
   private TrustReader() {}
 
-  /** Reads the trusting period and the notice, as a block produced now would see them. */
+  /**
+   * Reads the trusting period of a remote validator set, and any announcement that the set will be
+   * replaced, as a block produced now would see them.
+   */
   public static SetTrust read(DeployedChain chain, RsmId remote) throws IOException {
     BigInteger number = BigInteger.valueOf(remote.value());
     IoFuture<BigInteger> pendingNow = IoFuture.start(() -> ChainTime.now(chain.chain()));
@@ -33,7 +36,8 @@ public final class TrustReader {
     ReplacementNotice notice = notice(chain, version, remote, now);
     Optional<Instant> end = pendingEnd.get();
 
-    // The own set's expiry matters only once the Inbox has accepted the remote chain as a source.
+    // The expiry of the local validator set on the remote chain matters only once the local Inbox
+    // has accepted the remote chain as a source.
     Optional<Instant> ownEnd =
         version.has(OWN_SET_EXPIRY) && end.isPresent()
             ? timeIfSet(chain.read(chain.outboxReader().confirmedSetExpiry(number)))
@@ -49,7 +53,10 @@ public final class TrustReader {
             version.protectsHolders() ? version.toString() : "1", version.weaknesses()));
   }
 
-  /** Reads only the notice, as it stands at the time {@code now}. */
+  /**
+   * Reads only the announcement that the remote validator set will be replaced, as it stands at the
+   * time {@code now}.
+   */
   public static ReplacementNotice notice(
       DeployedChain chain, ContractsVersion version, RsmId remote, Instant now) throws IOException {
     BigInteger number = BigInteger.valueOf(remote.value());

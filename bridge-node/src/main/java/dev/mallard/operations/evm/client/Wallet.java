@@ -43,7 +43,7 @@ import org.web3j.utils.Numeric;
  */
 public final class Wallet implements TransactionPort.Payer {
 
-  /** The start of the label of {@link #createOnce}. */
+  /** The prefix of the label under which {@link #createOnce} records its transaction. */
   public static final String CREATION_LABEL = "deploy ";
 
   /** The public test mnemonic, whose accounts development chains fund. It is not a secret. */
@@ -66,7 +66,10 @@ public final class Wallet implements TransactionPort.Payer {
   private BigInteger nonce;
   private AccountHistory history = AccountHistory.none();
 
-  /** The nonce that was lost last. A replacement's is below {@link #nonce}. */
+  /**
+   * The nonce that another transaction most recently took from one of this wallet's. It is below
+   * {@link #nonce} if the wallet's transaction was replacing a pending one.
+   */
   private long takenNonce;
 
   /** Whether the next transaction must try {@link #nonce} first. See {@link #awaitPending}. */
@@ -79,8 +82,8 @@ public final class Wallet implements TransactionPort.Payer {
   }
 
   /**
-   * Opens the account of a key, and reads its next nonce from the chain. It first resolves the
-   * command's earlier runs, because plans depend on their effect.
+   * Opens the account of a key, and reads its next nonce from the chain. It first finishes the
+   * pending transactions of the command's earlier runs, because plans depend on their effect.
    */
   public static Wallet open(ChainClient chain, AccountKey key, EarlierRuns earlier)
       throws IOException {
@@ -93,7 +96,7 @@ public final class Wallet implements TransactionPort.Payer {
     return wallet;
   }
 
-  /** Opens an account that has no records. */
+  /** Opens an account without looking for transactions that earlier runs have recorded. */
   public static Wallet open(ChainClient chain, AccountKey key) throws IOException {
     return open(chain, key, EarlierRuns.NONE);
   }
@@ -231,7 +234,10 @@ public final class Wallet implements TransactionPort.Payer {
     return new Step(description, create.unless(isCreated)).labelled(label);
   }
 
-  /** Returns the estimates of this account's gas. Its own calls already have one. */
+  /**
+   * Returns the gas estimator for this account. The calls that this wallet builds already have an
+   * estimate.
+   */
   public GasEstimates gas() {
     return new GasEstimates(this);
   }
@@ -256,8 +262,8 @@ public final class Wallet implements TransactionPort.Payer {
   }
 
   /**
-   * Returns a call that pays what some amount on chain lacked at the planning. It fails without
-   * paying if another command has raised that amount since.
+   * Returns a payment that tops up an amount on chain by what it lacked when the plan was made. It
+   * fails without paying if another command has raised that amount since.
    *
    * @param subject names the amount in that failure, as in "the bond"
    */
@@ -277,7 +283,10 @@ public final class Wallet implements TransactionPort.Payer {
     return new IOException(subject + " has changed meanwhile: repeat the command");
   }
 
-  /** Waits for the state to follow a receipt, because an endpoint can lag or a reorg intervene. */
+  /**
+   * Waits until the contract's state shows the effect of a mined transaction. A receipt is not
+   * enough, because an endpoint can lag, or a reorg can undo the transaction.
+   */
   private void awaitEffect(String hash, Step.Check isDone) throws UnconfirmedException {
     TimedWait wait = chain.receiptWait();
     String status = "it has a receipt, but the contract does not show its effect";
@@ -294,8 +303,9 @@ public final class Wallet implements TransactionPort.Payer {
   }
 
   /**
-   * Returns a step whose call a contract accepts only after an earlier one of its plan. It cannot
-   * be simulated while that one waits in a Safe's batch, and joins the batch unchecked.
+   * Adapts a step whose call a contract accepts only after an earlier step of the plan. While the
+   * earlier step waits in a Safe's batch, the call cannot be simulated, so it joins the batch
+   * unchecked, with a fixed gas limit.
    *
    * @param step its work must be one {@link EvmCall}
    */
@@ -326,7 +336,10 @@ public final class Wallet implements TransactionPort.Payer {
         .sending(missing);
   }
 
-  /** Another command's payment may have arrived since planning, or may take this one's nonce. */
+  /**
+   * Plans the payment of a top-up from the present balance. Another command may have funded the
+   * account since the planning, or may still do so with this payment's nonce.
+   */
   private Work fund(String account, BigInteger target, BigInteger paymentMax) throws IOException {
     BigInteger before = chain.balance(account);
     BigInteger missing = target.subtract(before).min(paymentMax);
@@ -392,9 +405,9 @@ public final class Wallet implements TransactionPort.Payer {
   }
 
   /**
-   * Prices gas at the maximum fee that a transaction would currently offer. A minimum price that
-   * only a replacement pays counts if the balance covers it. It may be just another sender's price,
-   * which must not block a command.
+   * Estimates a plan's cost at the maximum fee that a transaction would currently offer. A higher
+   * minimum price, which only a replacement transaction would pay, is included if the balance
+   * covers it. That minimum may be just another sender's price, so it must not block a command.
    */
   @Override
   public Plan.Estimate estimate(BigInteger gas, BigInteger sent) throws IOException {
@@ -442,7 +455,8 @@ public final class Wallet implements TransactionPort.Payer {
   }
 
   /**
-   * Returns whether the next transaction must try {@link #nonce} first, which later ones need not.
+   * Returns whether the next transaction must try {@link #nonce} first, and clears that requirement
+   * for later transactions.
    */
   boolean unpinNonce() {
     boolean wasPinned = isNoncePinned;
@@ -450,7 +464,10 @@ public final class Wallet implements TransactionPort.Payer {
     return wasPinned;
   }
 
-  /** Gives the next transaction a nonce that a pending one may have. */
+  /**
+   * Sets the next transaction's nonce, even to that of a pending transaction, which it then
+   * replaces.
+   */
   void setNonce(long chosen) {
     nonce = BigInteger.valueOf(chosen);
   }

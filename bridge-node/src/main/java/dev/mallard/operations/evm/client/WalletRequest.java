@@ -61,8 +61,8 @@ record WalletRequest(BridgeAddress from, long chain, Bytes unsigned) {
   }
 
   /**
-   * Returns the compact signature of a wallet's result, if it is the account's, of exactly this
-   * transaction.
+   * Extracts the compact signature from the signed transaction that a wallet returned. Throws
+   * unless the account has signed exactly the requested transaction.
    */
   Bytes signatureIn(Bytes signed, String wallet) throws IOException {
     Map<String, String> returned;

@@ -26,14 +26,18 @@ import java.util.stream.Stream;
 import org.web3j.utils.Numeric;
 
 /**
- * Has a wallet such as Frame send a recorded transaction. The hash is unknown until then, so only
- * the recorded nonce keeps a repeat from executing twice, and the result is checked afterwards.
+ * Has an external wallet such as Frame sign and broadcast a recorded transaction. The hash is
+ * unknown until the wallet has sent it, so only the recorded nonce keeps a repeated command from
+ * executing it twice. What the wallet has sent is checked afterwards.
  */
 record WalletSending(EvmTransactions port, WalletRpc wallet, TransactionPort.Recorder recorder) {
   /** Marks the id of a transaction whose hash the wallet has yet to return. */
   static final String ID_PREFIX = "request-";
 
-  /** The part of a record with the hash that the wallet has returned, until it is verified. */
+  /**
+   * The key under which a transaction's record holds the hash that the wallet has returned, until
+   * that transaction has been verified on the chain node.
+   */
   private static final String UNVERIFIED = "unverified";
 
   /** Returns the hash of a transaction that the wallet may have sent with another nonce. */
@@ -47,7 +51,7 @@ record WalletSending(EvmTransactions port, WalletRpc wallet, TransactionPort.Rec
     return recorded.kind() == TransactionRecord.Kind.PAYMENT && unverified(recorded).isPresent();
   }
 
-  /** Has the contract of {@link TransactionPort#send}. */
+  /** Sends a transaction through the wallet, as {@link TransactionPort#send} specifies. */
   TransactionRecord send(TransactionRecord recorded) throws IOException {
     try {
       boolean isWanted =
@@ -79,7 +83,10 @@ record WalletSending(EvmTransactions port, WalletRpc wallet, TransactionPort.Rec
     return port.contention() == Contention.URGENT;
   }
 
-  /** Asks the wallet to send. An urgent transaction asks again until it outbids a pooled one. */
+  /**
+   * Asks the wallet to send the transaction. If it is urgent and refused, this asks again with
+   * higher fees, until it outbids the transaction with the same nonce in the mempool.
+   */
   private Hash32 request(TransactionRecord recorded, Versions wanted) throws IOException {
     ChainClient chain = port.chain();
     Map<String, String> fields =
@@ -98,8 +105,8 @@ record WalletSending(EvmTransactions port, WalletRpc wallet, TransactionPort.Rec
       chain.report("the wallet has sent transaction " + hash.toHex());
       return hash;
     } catch (WalletRpc.ErrorResponse refused) {
-      // A payment keeps its nonce: after a lost connection, the user may have declined only a
-      // duplicate.
+      // A payment is not dropped, and keeps its nonce: after a lost connection, the user may have
+      // declined only a duplicate of a request that the wallet has already sent.
       if (refused.isRejectedByUser()
           && recorded.status() == Status.SIGNED
           && recorded.kind() != TransactionRecord.Kind.PAYMENT) {
@@ -157,7 +164,10 @@ record WalletSending(EvmTransactions port, WalletRpc wallet, TransactionPort.Rec
             .orElse("no block includes it yet; the wallet can raise its fees"));
   }
 
-  /** Records the wallet's transaction once the node shows it, and fails if it is another one. */
+  /**
+   * Records the transaction that the wallet has sent, once the chain node shows it. Fails if it
+   * differs from the requested transaction.
+   */
   private TransactionRecord verify(TransactionRecord recorded, Hash32 hash) throws IOException {
     ChainClient chain = port.chain();
     Optional<EvmTransaction> found = chain.blocks().transaction(hash);
@@ -180,7 +190,8 @@ record WalletSending(EvmTransactions port, WalletRpc wallet, TransactionPort.Rec
     SignedTransaction actual =
         new SignedTransaction(nonce, ids, hash.toHex(), recorded.signed().content())
             .with(UNVERIFIED, "");
-    // With another nonce it is still this call, which a repeat must not make again.
+    // If only the nonce differs, the wallet has still made this call. It is recorded, so that a
+    // repeated command does not make it again.
     if (changed.stream().allMatch("nonce"::equals) && !recorder.record(actual)) {
       throw new Refusal(
           wallet + " returned " + hash.toHex() + ", which is another recorded payment");

@@ -21,8 +21,9 @@ public record Compilation(String release, String target) {
   public static final String CURRENT_RELEASE = "0.6.0";
 
   /**
-   * All compilations, the newest core contracts first. Releases 0.4.0 to 0.6.0 share those, and are
-   * in ascending order, so that a contract is attributed to the first of them that has its code.
+   * All compilations, those with the newest core contracts first. Releases 0.4.0 to 0.6.0 have the
+   * same core contracts. They are in ascending order, so that a contract is attributed to the
+   * oldest of these releases that has its code.
    */
   public static final List<Compilation> ALL =
       List.of(

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Tells the administrator, before two chains are connected, what stands behind a validator set. */
+/**
+ * Tells the administrator, before two chains are connected, where a validator set's weights come
+ * from and how much of the chain's stake the set has.
+ */
 public final class ValidatorSourceText {
   private ValidatorSourceText() {}
 

@@ -37,7 +37,11 @@ public final class ChainCapacity {
   private static final String REMEDY =
       ": raise the chain's block gas limit or its RPC's gas cap, or correct transaction-gas-max";
 
-  /** The Outbox's {@code BACKLOG_GAS_MAX}, and as much again for exits under a notice. */
+  /**
+   * The largest backlog of unexecuted messages, in gas. It is twice the Outbox's {@code
+   * BACKLOG_GAS_MAX}, because while a validator set's replacement is announced, tokens that return
+   * to their origin chain may fill the backlog that far.
+   */
   private static final long BACKLOG_GAS_MAX = 2 * 24_000_000_000L;
 
   private ChainCapacity() {}
@@ -67,7 +71,7 @@ public final class ChainCapacity {
 
   private static boolean isFree(DeployedChain source, BigInteger destination) throws IOException {
     OutboxReader outbox = source.outboxReader();
-    // A quote reverts while the backlog is full.
+    // The Outbox's fee quote reverts while its backlog of unexecuted messages is full.
     return source.read(outbox.priceBounds(destination)).setAt().signum() != 0
         && source
             .readIfImplemented(outbox.quote(destination, 0, 0, 0))
@@ -204,13 +208,19 @@ public final class ChainCapacity {
             + " needs more: raise the chain's limit to 128 KiB, and transaction-bytes-max with it");
   }
 
-  /** Bundle limits are permanent, so they must also fit after the scheduled forks. */
+  /**
+   * Returns the gas budget of a delivery at the costs after the destination's scheduled forks.
+   * Bundle limits are permanent, so they must still fit then.
+   */
   private static DeliveryBudget budget(int validatorsMax, ChainClient destination)
       throws IOException {
     return new DeliveryBudget(validatorsMax, destination.stateGasAhead());
   }
 
-  /** The fork that reprices state also lifts Osaka's cap on a transaction's gas. */
+  /**
+   * Returns the most gas that a transaction may use at the budget's costs. The fork that raises the
+   * cost of state also lifts Osaka's cap on a transaction's gas, so that cap is then ignored.
+   */
   private static long transactionGasMax(ChainClient destination, DeliveryBudget budget)
       throws IOException {
     long allowed = destination.profile().transactionGasMax();

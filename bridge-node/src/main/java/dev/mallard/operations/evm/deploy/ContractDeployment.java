@@ -296,7 +296,8 @@ public record ContractDeployment(
   private Step deploy(Creation contract, BridgeAddress address) {
     Address registry = new Address(deployment.file().registry().toHex());
     Wallet wallet = deployment.wallet();
-    // A run with other arguments, or without a record, may have left the creation pending.
+    // If the next nonce does not give the planned address, an earlier run's creation may be
+    // pending, so the step waits for it. That run may have had other arguments, or left no record.
     Work awaited =
         new Work.AfterPending(
             wallet,

@@ -125,8 +125,8 @@ public record RegistryRules(
   }
 
   /**
-   * Returns these rules with a longer trusting period. The epochs keep their length, so all of the
-   * added time is available to outlast a halt.
+   * Returns these rules with a longer trusting period. The epochs keep their length, so the
+   * connection can survive a halt that is longer by all of the added time.
    *
    * @throws IllegalArgumentException if the period is shorter than the present one, or longer than
    *     the StakeRegistry accepts

@@ -25,7 +25,10 @@ public record Safeguards(
   public static final Safeguards DEFAULT =
       new Safeguards(DefaultRules.NOTICE, BigInteger.ZERO, DefaultRules.GROWTH, false);
 
-  /** Ends the warning of a setting that {@code mallard deploy} accepts only with that flag. */
+  /**
+   * The end of a warning about a setting that {@code mallard deploy} accepts only with {@code
+   * --test-network}.
+   */
   static final String NEEDS_TEST_FLAG =
       RuleText.TESTS_ONLY + "; `deploy` allows this only with --test-network";
 
@@ -56,8 +59,9 @@ public record Safeguards(
   }
 
   /**
-   * Returns a warning if the notice is shorter than the default, and another if new bonds may raise
-   * the stake faster than by default. The latter is not checked with a staking module.
+   * Returns a warning if the notice period before a validator set's replacement is shorter than the
+   * default, and another if new bonds may raise the stake faster than by default. The latter is not
+   * checked with a staking module.
    */
   List<String> describeShortenedDelays(RegistryRules.StakeLocation location) {
     List<String> lines = new ArrayList<>();

@@ -16,14 +16,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Warns of a deployed stake module that is unverified, weak, stale, or trusted for too long. */
+/**
+ * Checks the contract from which a StakeRegistry reads the validators' weights. It warns if that
+ * module is unverified, weak or stale, or if its validator sets are trusted for too long.
+ */
 final class StakeModuleCheck {
   private static final String AVOID = "do not bridge assets of value";
   private static final int SAMPLES = 4;
   private static final Duration PERMISSIONED_TRUST =
       RegistryRules.permissioned(BigInteger.ONE).trustingPeriod();
 
-  /** The name of every finding. */
+  /** The component name that each finding of this check carries. */
   private final String name;
 
   StakeModuleCheck(String name) {
@@ -102,8 +105,9 @@ final class StakeModuleCheck {
   }
 
   /**
-   * Queries the module for a few members' stake. Real operators are needed, because an adapter
-   * answers for an unknown one without reading its source.
+   * Warns if the module does not answer a query for a few validators' stake. The query needs real
+   * operator addresses, because an adapter answers for an unknown address without reading the
+   * chain's staking data.
    */
   private Optional<Finding> silence(StakeModule module, DeployedChain deployment)
       throws IOException {

@@ -40,8 +40,9 @@ import org.web3j.utils.Numeric;
  */
 public final class GatewayContract {
   /**
-   * The gas that an application adds to {@code minGasLimit} if its gateway {@link #isOutdated is
-   * outdated}. Under Amsterdam's rules, the largest measured shortfall is 71,236.
+   * The gas that an application must add to {@code minGasLimit} if its gateway {@link #isOutdated
+   * is outdated}. Under the Amsterdam fork's rules, such a gateway's messages were measured to lack
+   * at most 71,236 gas.
    */
   public static final long OUTDATED_SHORTFALL_GAS = 75_000;
 
@@ -131,7 +132,10 @@ public final class GatewayContract {
             recorder.record(deployment.file().withGateway(create2Address(installer, code))));
   }
 
-  /** Takes {@link #installStep} on a test network, and returns the updated chain file. */
+  /**
+   * Deploys a gateway on a test network by running {@link #installStep}, and returns the updated
+   * chain file.
+   */
   public static ChainFile install(WritableChain deployment) throws IOException {
     List<ChainFile> installed = new ArrayList<>();
     Unrecorded.run(installStep(deployment, installed::add).work());

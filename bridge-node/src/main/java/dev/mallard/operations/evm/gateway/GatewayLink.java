@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The state of the link between two chains' gateways, as read from both chains. The check trusts
- * both RPC nodes.
+ * The state of the link between two chains' ERC-7786 gateways, by which each records the other as
+ * its counterpart. It is read from both chains, and trusts both RPC nodes.
  */
 public final class GatewayLink {
   private static final String REMEDY =
@@ -175,7 +175,10 @@ public final class GatewayLink {
     };
   }
 
-  /** Returns what the two chains' wallets can do about the links, now and later. */
+  /**
+   * Returns the missing gateway links that the two chains' wallets can create now, and those that
+   * they can create once the chains are connected.
+   */
   public GatewayLinks seenBy(WritableChain one, WritableChain other) throws IOException {
     if (missing.isEmpty()) {
       return new GatewayLinks(describe(), List.of(), Optional.empty(), false);
@@ -189,7 +192,8 @@ public final class GatewayLink {
 
     Optional<GatewayContract> gateway = GatewayContract.find(other);
     Optional<GatewayContract> own = GatewayContract.find(one);
-    // Once this account has linked its own gateway, a missing link is the other gateway's.
+    // If this account administers the first gateway, its plans link that gateway. Any link that is
+    // missing afterwards must be created by the second gateway's administrator.
     boolean awaitsOther =
         own.isPresent()
             && own.get().isAdministeredBy(one.wallet())

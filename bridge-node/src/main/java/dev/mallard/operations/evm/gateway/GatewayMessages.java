@@ -73,7 +73,7 @@ public final class GatewayMessages {
    * A failed message that the destination's gateway stores for a retry.
    *
    * @param reason why its first execution failed
-   * @param isVoid whether a rewind has undone its entry, so that it cannot run
+   * @param isVoid whether the Inbox was rewound to before its entry, so that it cannot run
    */
   public record Failed(MessageId id, Parties parties, String reason, boolean isVoid) {}
 

@@ -53,7 +53,10 @@ public record GatewaySetup(Consumer<String> out) {
     return Optional.of(end.plan(List.of(step)));
   }
 
-  /** Plans the links that the account may make. Fails if a link is missing and it may make none. */
+  /**
+   * Plans the calls that link the two gateways, as far as the account is their administrator. Fails
+   * if they are not linked yet, and the account can make none of those calls.
+   */
   public List<Plan> planLinks(OpenedChain one, OpenedChain other, List<WritableChain> ends)
       throws IOException {
     GatewayLink link = GatewayLink.check(one, other);
@@ -70,7 +73,7 @@ public record GatewaySetup(Consumer<String> out) {
     return link.state() == GatewayLink.State.LINKED;
   }
 
-  /** Plans to give up the administrator's role wherever the account has it. */
+  /** Plans to seal each gateway that the account administers, which permanently ends that role. */
   public List<Plan> planSeals(List<WritableChain> ends) throws IOException {
     List<Plan> plans = new ArrayList<>();
     for (WritableChain end : ends) {

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 public record CouncilVotes(EvmDeployment chain, CouncilClient council, Feedback out) {
   private static final String UNVERIFIED = "proposal-unverified";
 
-  /** Applies the checks of the command that usually makes a proposed call. */
+  /** Checks a proposed call in the same way as the command that usually makes that call. */
   @FunctionalInterface
   public interface Guard {
     void check(CouncilCall.Invocation proposed) throws IOException;
@@ -73,8 +73,9 @@ public record CouncilVotes(EvmDeployment chain, CouncilClient council, Feedback 
   }
 
   /**
-   * The chains can change during a proposal's delay, so its execution is verified like a vote. Only
-   * the execution has an override, so that forgers cannot block a rewind by halting their chain.
+   * Verifies a proposal before a vote, and also before its execution, because the chains can change
+   * during the timelock. Only for the execution can the user override a failed check. Otherwise
+   * validators who forged messages could block the Inbox's rewind by halting their chain.
    */
   private void verify(Proposal proposal, AdminCalls calls, Predicate<String> isAccepted)
       throws IOException {
@@ -92,7 +93,10 @@ public record CouncilVotes(EvmDeployment chain, CouncilClient council, Feedback 
     }
   }
 
-  /** The transaction has succeeded, so a failure to describe it is only a warning. */
+  /**
+   * Prints a proposal's state after a transaction. The transaction has succeeded, so a failure to
+   * read that state is only a warning.
+   */
   public void printOutcome(long id) {
     try {
       out.println(

@@ -79,7 +79,10 @@ public final class ChainProbe {
             .toList());
   }
 
-  /** {@link ChainPreflight} omits this, because it also checks chains that have the contracts. */
+  /**
+   * Returns a problem if the chain allows too little gas to deploy the contracts. {@link
+   * ChainPreflight} omits this check, because it also runs on chains that already have them.
+   */
   private static Optional<String> deploymentProblem(ProbeReport report, StateGas costs) {
     long needed = GasEstimates.creationGas(TokenBridge.BINARY, costs);
     long allowed = report.profile().transactionGasMax();

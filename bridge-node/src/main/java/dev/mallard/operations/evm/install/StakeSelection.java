@@ -49,9 +49,10 @@ public final class StakeSelection {
     this.unbondingDays = choice.unbondingDays().orElse(null);
   }
 
-  /** Throws a usage error if the choice can work on no chain. */
+  /** Throws a usage error if the stake options are invalid on any chain. It reads no chain. */
   public void validate() {
-    // Another source may have no unbonding period at all, which only its chain can tell.
+    // With any other source of stake, the chain may have no unbonding period at all. That is known
+    // only once the chain is read.
     if (place == Place.STAKING_MODULE) {
       requireUsableUnbondingDays();
     }
@@ -138,7 +139,8 @@ public final class StakeSelection {
   }
 
   /**
-   * Tests the source before the StakeRegistry is bound to it, and says so if the chain has another.
+   * Tests the chosen source of stake before the StakeRegistry is permanently bound to it. Prints a
+   * note if the chain seems to have a different source.
    */
   void test(Optional<Source> source, DeployedChain planned, BigInteger stakeMin)
       throws IOException {
@@ -230,8 +232,9 @@ public final class StakeSelection {
   }
 
   /**
-   * Reads the chain's unbonding period. The user's period may replace a failed read only if a
-   * Cosmos precompile has failed, because the simulated undelegation can fail permanently.
+   * Reads the chain's unbonding period. If that fails, {@code --unbonding-days} may stand in for
+   * it, but only after an error of a Cosmos precompile. There the period is read by simulating an
+   * undelegation, which can fail permanently.
    */
   private Optional<Duration> unbondingOf(Source source) throws IOException {
     try {

@@ -22,8 +22,9 @@ import java.util.Optional;
 import org.web3j.abi.datatypes.Event;
 
 /**
- * The proof that a release's constructor has created a route's contract or a gas pool. Runtime code
- * is no such proof: another constructor can return it, and leave a payout or a link in storage.
+ * The proof that a release's constructor has created a token route's contract or a gas pool.
+ * Matching runtime code is no such proof: another constructor can return the same code, after
+ * storing a fake payout or a trusted contract on another chain.
  *
  * @param creator the sender of the creation transaction, which gets no role from sending it
  * @param firstOwner the issuer or sponsor that the constructor has set
@@ -117,7 +118,10 @@ public record Creation(BridgeAddress creator, BridgeAddress firstOwner) {
       return label() + " is not proven: " + explain(gap);
     }
 
-    /** A modified constructor can omit the log, so an RPC without history looks the same. */
+    /**
+     * Explains why a creation is not proven, and what to do. A modified constructor can omit its
+     * log, which looks the same as an RPC that has pruned old logs, so the advice covers both.
+     */
     private String explain(Gap gap) {
       String reason =
           switch (gap) {
@@ -147,7 +151,10 @@ public record Creation(BridgeAddress creator, BridgeAddress firstOwner) {
         + (", with the first " + role + " " + Eip55.checksummed(firstOwner));
   }
 
-  /** Says that another account has had the role, in which it could make permanent links. */
+  /**
+   * Returns a warning that another account first had the role, and so may have permanently linked
+   * the contract with contracts on other chains.
+   */
   String describeHandOver(String contract, String role) {
     return (contract + " was handed over: its first " + role + " was ")
         + (Eip55.checksummed(firstOwner) + ", which may have made its links");

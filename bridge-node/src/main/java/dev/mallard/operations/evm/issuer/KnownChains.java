@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** The EVM chains whose files a command has. Not thread-safe. */
+/** The EVM chains for which a command was given chain files. Not thread-safe. */
 public final class KnownChains {
   private final Chains chains;
   private final List<ChainFile> files;
@@ -82,7 +82,8 @@ public final class KnownChains {
   /**
    * Returns whether two chains are connected in both directions.
    *
-   * @throws IOException if either has registered other contracts or validators than the other has
+   * @throws IOException if one chain has registered contracts or validators for the other that
+   *     differ from the real ones
    */
   public boolean verifyConnection(RsmId one, RsmId other) throws IOException {
     Boolean isConnected = connections.get(Set.of(one, other));
@@ -118,7 +119,10 @@ public final class KnownChains {
     return Optional.empty();
   }
 
-  /** Returns why a chain accepts no message from another, if that is an expired validator set. */
+  /**
+   * Returns an explanation if a chain accepts no message from {@code source} because the validator
+   * set that it holds for that source has expired.
+   */
   Optional<String> expiredSet(RsmId chain, RsmId source) throws IOException {
     Instant now = ChainTime.instant(ChainTime.now(open(chain).chain()));
     return open(chain)

@@ -36,11 +36,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * A route's contracts on all its chains, as far as their links lead.
+ * A token route's contracts on all its chains, found by following their links. A link is the record
+ * in one of the contracts that names its counterpart on another chain.
  *
  * @param unread the linked contracts that could not be verified
- * @param correctable the wrong links that can still be replaced, each from its own chain to the
- *     linked one
+ * @param correctable the wrong links that can still be replaced, each as the stream from the chain
+ *     that stores the link to the chain that it names
  */
 public record LinkedRoute(
     SequencedMap<RsmId, RouteEnd> byChain, Map<RsmId, Unread> unread, Set<StreamId> correctable) {
@@ -48,7 +49,7 @@ public record LinkedRoute(
    * A linked contract that could not be verified.
    *
    * @param lacksFile whether the only reason is that the command has no file of its chain
-   * @param isForeign whether it was read, and has other code
+   * @param isForeign whether it was read, and is not a released token route for its chain's Outbox
    */
   public record Unread(
       BridgeAddress address, boolean lacksFile, boolean isForeign, String reason) {}
@@ -94,7 +95,10 @@ public record LinkedRoute(
     return Stream.concat(byChain.keySet().stream(), unread.keySet().stream()).toList();
   }
 
-  /** Returns the chains that lock the token, by their contracts or else by the links to them. */
+  /**
+   * Returns the chains on which the route locks the token. For a chain whose contract was not read,
+   * it relies on what the other contracts' {@link RouteLink}s say about it.
+   */
   List<RsmId> lockingChains() {
     return chains().stream()
         .filter(chain -> {
@@ -108,12 +112,18 @@ public record LinkedRoute(
         .toList();
   }
 
-  /** Returns what is wrong with the contracts and links, apart from links that are missing. */
+  /**
+   * Returns the errors in the route's contracts and in their {@link RouteLink}s to each other.
+   * Missing links are left to {@link #missingLinks}.
+   */
   public List<String> errors() {
     return Stream.concat(readFailures().stream(), provenErrors().stream()).toList();
   }
 
-  /** Returns the {@link #errors} without those of the {@link #correctable} links. */
+  /**
+   * Returns the {@link #errors}, except those about wrong {@link RouteLink}s that the issuer can
+   * still replace.
+   */
   List<String> uncorrectableErrors() {
     return Stream.concat(readFailures().stream(), provenErrors(correctable).stream()).toList();
   }
@@ -203,12 +213,18 @@ public record LinkedRoute(
     return "its issuer " + Eip55.checksummed(end.roles().issuer());
   }
 
-  /** Returns whether all of the route's contracts have their tokens. */
+  /**
+   * Returns whether all of the route's contracts control their token: none has handed it to a
+   * successor, and none awaits it from a predecessor.
+   */
   public boolean isInService() {
     return ends().stream().allMatch(RouteEnd::isInService);
   }
 
-  /** Returns whether each of this route's contracts has handed its token to that route. */
+  /**
+   * Returns whether each of this route's contracts has handed its token to the contract of {@code
+   * other} on the same chain.
+   */
   public boolean isReplacedBy(LinkedRoute other) {
     return ends().stream()
         .allMatch(end ->
@@ -233,7 +249,10 @@ public record LinkedRoute(
     return found;
   }
 
-  /** Returns the {@link #successors}, and a sentence for each contract that awaits its token. */
+  /**
+   * Returns the {@link #successors}, and a sentence for each contract that still waits for its
+   * predecessor to hand over the token.
+   */
   List<String> handOvers() {
     return Stream.concat(
             successors().stream(),
@@ -254,7 +273,10 @@ public record LinkedRoute(
                 + (" `mallard route replace --abort " + arguments(end) + "`"));
   }
 
-  /** Returns why some links take no transfer, apart from pauses. A replacement explains all. */
+  /**
+   * Returns why the route takes no transfers between some of its chains, apart from pauses. If the
+   * route is being replaced by a successor, only that is reported, since it explains the rest.
+   */
   public List<String> closures() {
     List<String> replacement =
         Stream.concat(handOvers().stream(), drainingLinks().stream()).toList();
@@ -309,7 +331,10 @@ public record LinkedRoute(
         .toList();
   }
 
-  /** Returns a sentence for each link that is not returned, and each contract without a link. */
+  /**
+   * Returns a sentence for each contract that lacks a {@link RouteLink} back to a contract that
+   * names it, and for each contract that is linked with no chain at all.
+   */
   public List<String> missingLinks() {
     List<String> missing = new ArrayList<>();
     for (RouteEnd end : ends()) {
@@ -336,7 +361,10 @@ public record LinkedRoute(
     return unread.values().stream().filter(Unread::lacksFile).map(Unread::reason).toList();
   }
 
-  /** Returns a warning if some chains have a verifier and others have none. */
+  /**
+   * Returns a warning if only some of the route's chains have a verifier, the account that confirms
+   * payouts above the rate limit.
+   */
   public static Optional<String> partialVerification(Map<RsmId, RouteRoles> roles) {
     List<String> without =
         roles.entrySet().stream()

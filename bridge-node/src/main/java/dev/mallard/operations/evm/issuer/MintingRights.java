@@ -35,7 +35,10 @@ public record MintingRights(
 
   private static final int ADDRESS_BITS = 160;
 
-  /** Returns empty for a contract that needs no rights. */
+  /**
+   * Checks the rights of a route's contract. Returns empty if the contract needs none, because it
+   * does not mint, or mints a token that the route has created.
+   */
   public static Optional<MintingRights> of(RouteEnd end) throws IOException {
     TokenProbe token = new TokenProbe(end.chain(), end.custody().token());
     return switch (end.custody().mode()) {
@@ -99,7 +102,10 @@ public record MintingRights(
     return trial(end, token, allowance);
   }
 
-  /** A token can also refuse because it is paused, or has blocklisted the route. */
+  /**
+   * Simulates a mint by the route. Even with the rights granted, a token can refuse because it is
+   * paused, or has blocklisted the route.
+   */
   private static MintingRights trial(RouteEnd end, TokenProbe token, Optional<BigInteger> available)
       throws IOException {
     Optional<String> objection =
@@ -110,7 +116,10 @@ public record MintingRights(
     return new MintingRights(objection.isEmpty(), available, objection);
   }
 
-  /** Suggests the sum of the route's own limits, in the notation of Solidity and cast. */
+  /**
+   * Returns the amount to suggest for the token's own minting limit: the sum of the capacities of
+   * the route's rate limits, in the notation of Solidity and Foundry's {@code cast}.
+   */
   private static String dailyAmount(RouteEnd end) throws IOException {
     BigInteger sum = BigInteger.ZERO;
     for (RsmId remote : end.links().keySet()) {

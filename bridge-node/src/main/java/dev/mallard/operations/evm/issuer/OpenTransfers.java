@@ -38,7 +38,7 @@ public record OpenTransfers(
     SequencedSet<String> mismatches,
     SequencedSet<String> unverified,
     SequencedSet<String> notFinal) {
-  /** The events that close a link, or end a transfer. */
+  /** The events by which a route stops transfers with a chain, or pays or refunds a transfer. */
   private static final List<Hash32> ENDINGS =
       List.of(
           RouteIntake.topicOf(TokenRoute.OPENSET_EVENT),
@@ -74,7 +74,9 @@ public record OpenTransfers(
   }
 
   /**
-   * Runs before and after the audits, so that they count no event that a reorg removes meanwhile.
+   * Records the chains that have one of the {@link #ENDINGS} in a block that is not final. It runs
+   * both before and after the audits, so that they cannot rely on an event that a reorg removes
+   * meanwhile.
    */
   private void checkFinality(LinkedRoute route) throws IOException {
     for (RouteEnd end : route.ends()) {

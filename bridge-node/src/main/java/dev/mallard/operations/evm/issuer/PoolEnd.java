@@ -28,7 +28,10 @@ import java.util.SequencedMap;
 /** A gas pool's contract on one chain, with verified code, and its sponsor when it was read. */
 public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress sponsor) {
 
-  /** The caps for another chain, in this chain's wei. */
+  /**
+   * The most that the pool pays for one purchase, and in one day, for its sales with one other
+   * chain. Both are in this chain's wei.
+   */
   public record Caps(BigInteger purchaseMax, BigInteger dailyMax) {
     boolean isZero() {
       return purchaseMax.signum() == 0;
@@ -82,7 +85,7 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
     return Eip55.checksummed(address) + " on " + chainLabel(id());
   }
 
-  /** Returns the linked pools on the chains that this one is connected with. */
+  /** Returns this pool's counterpart on each chain that the bridge connects with this chain. */
   public SequencedMap<RsmId, BridgeAddress> peers() throws IOException {
     SequencedMap<RsmId, BridgeAddress> peers = new LinkedHashMap<>();
     for (BigInteger number : chain.connectedChains(chain.outboxReader())) {
@@ -94,7 +97,10 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
     return peers;
   }
 
-  /** Describes every link. Unlike {@link #peers}, it covers chains that are not connected yet. */
+  /**
+   * Describes each pool on another chain that this pool is linked with. Unlike {@link #peers}, it
+   * includes chains that the bridge does not connect yet.
+   */
   List<String> describeLinks() throws IOException {
     return chain.events(address, GasPool.PEERSET_EVENT).all().stream()
         .map(GasPoolReader.PEER_SET::decode)
@@ -102,7 +108,10 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
         .toList();
   }
 
-  /** Refuses a pool that had another first sponsor than these. It may have that account's links. */
+  /**
+   * Refuses a pool whose first sponsor is not one of the accounts in {@code own}. That sponsor may
+   * have permanently linked it with pools of its own on other chains.
+   */
   public void requireFirstSponsor(Creation creation, List<BridgeAddress> own) throws Refusal {
     if (!own.contains(creation.firstOwner())) {
       throw new Refusal(
@@ -191,14 +200,16 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
   }
 
   /**
-   * Returns a step that offers a rate for some time from now. It is skipped while the same rate has
-   * over half of that time left, so that a timer sends few transactions.
+   * Returns a step that offers an exchange rate for some time from now. It is skipped while the
+   * same rate has over half of that time left, so that running the command from a timer sends few
+   * transactions.
    */
   public Step setOffer(Wallet wallet, RsmId destination, BigInteger rate, Duration validity)
       throws IOException {
     Instant renewal = now().plus(validity.dividedBy(2));
     String label = "offer " + destination + " ";
-    // A repeated export must plan the same call while the Safe's owners sign it.
+    // An earlier run's expiry is reused, so that a repeated export plans the same call while the
+    // Safe's owners are still signing it.
     Instant expiry =
         wallet
             .history()

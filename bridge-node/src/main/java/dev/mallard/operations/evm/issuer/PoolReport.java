@@ -41,12 +41,12 @@ public record PoolReport(
     List<String> unverified,
     List<String> warnings) {
   /**
-   * A link with another chain's pool.
+   * The pool's connection to its counterpart on one other chain.
    *
-   * @param payoutsLeft how much that chain's purchases may still take today
+   * @param payoutsLeft how much this pool may still pay today for purchases made on that chain
    * @param refundsLeft how much may still be refunded today for purchases of that chain's token
    * @param offer the price of that chain's token, if it is sold here
-   * @param arrivalGas the gas that a purchase gets on that chain
+   * @param arrivalGas the gas limit with which a purchase is executed on that chain
    */
   public record Link(
       RsmId chain,
@@ -63,7 +63,10 @@ public record PoolReport(
     return read(chains, pool, _ -> true);
   }
 
-  /** Like {@link #read(KnownChains, PoolEnd)}, for the links with some chains. */
+  /**
+   * Like {@link #read(KnownChains, PoolEnd)}, but covers only the pool's counterparts on the chains
+   * that {@code isMeant} accepts.
+   */
   static PoolReport read(KnownChains chains, PoolEnd pool, Predicate<RsmId> isMeant)
       throws IOException {
     List<Finding> findings = new ArrayList<>();

@@ -30,9 +30,9 @@ import java.util.function.Consumer;
 import org.web3j.abi.datatypes.Address;
 
 /**
- * Plans what a sponsor still lacks to sell one chain's native token on another. Once the sale has
- * been set up, a repeat refuses other caps or another rate, and adds no funds. It only raises the
- * arrival gas.
+ * Plans the missing steps by which a sponsor sells one chain's native token on another chain,
+ * through a gas pool on each. Once the sale is set up, a repeated command refuses other caps or
+ * another rate, and adds no funds. It only raises the gas limit with which purchases are paid out.
  */
 public final class PoolSetup {
   /** The factor by which the rate may rise before the source's caps refuse the largest purchase. */
@@ -148,7 +148,11 @@ public final class PoolSetup {
         .orElseThrow(() -> new Refusal(PoolEnd.describeForeign(chain, address)));
   }
 
-  /** A peer's sponsor sets the price, and so can take all that the caps allow. */
+  /**
+   * Checks that the existing pools have the expected sponsors, and are linked with no other pool on
+   * each other's chain. The other pool's sponsor sets the price, and so could take all that the
+   * caps allow.
+   */
   private void verify() throws IOException {
     for (RsmId chain : deployed.keySet()) {
       PoolEnd pool = read(chain);
@@ -199,9 +203,9 @@ public final class PoolSetup {
   }
 
   /**
-   * Checks a pool's links with third chains, whose purchases take from the same funds. Any account
-   * can deploy a pool, link it, and then hand it to the sponsor. A link with caps of zero takes
-   * nothing.
+   * Checks the sponsors of the pools on third chains that a pool is linked with, because purchases
+   * there are paid from the same funds. Any account can deploy a pool, link it with its own, and
+   * then hand it to the sponsor. Chains with caps of zero are skipped, since they can take nothing.
    */
   private void verifyOtherPeers(PoolEnd pool) throws IOException {
     for (Map.Entry<RsmId, BridgeAddress> peer : pool.peers().entrySet()) {
@@ -212,7 +216,10 @@ public final class PoolSetup {
     }
   }
 
-  /** Refuses a new sale from a pool whose fixed gas is too low, before it is linked permanently. */
+  /**
+   * Refuses a new sale if the source's pool gives purchases a fixed gas limit that is too low for
+   * the destination. This must be checked before the two pools are permanently linked.
+   */
   private void requireEnoughGas() throws IOException {
     if (!deployed.containsKey(request.source())) {
       return;
@@ -238,7 +245,10 @@ public final class PoolSetup {
     return new LinkedHashMap<>(deployed);
   }
 
-  /** Plans the missing pools. Each is listed as soon as it exists. */
+  /**
+   * Plans the deployment of the missing pools. Each is added to its chain file as soon as it
+   * exists.
+   */
   public List<Plan> planDeployments(SetupSteps.Recorder listing) throws IOException {
     List<Plan> plans = new ArrayList<>();
     for (RsmId chain : poolChains().stream().filter(one -> !deployed.containsKey(one)).toList()) {
@@ -277,7 +287,8 @@ public final class PoolSetup {
     Wallet payer = chains.wallet(destination.id(), key);
     List<Step> paying = new ArrayList<>(List.of(destination.link(payer, source)));
     PoolEnd.Caps present = destination.caps(source.id());
-    // A Safe can execute the source's batch first.
+    // The source's offer does not prove that the destination is set up, because a Safe can execute
+    // the source's batch first.
     if (offer.isEmpty() || (present.isZero() && destination.peer(source.id()).isEmpty())) {
       paying.add(destination.setCaps(payer, source.id(), request.caps()));
       paying.add(
@@ -297,7 +308,8 @@ public final class PoolSetup {
       selling.addAll(gas.set(seller, ArrivalTarget.atLeast(gas.needed())));
     }
     if (offer.isEmpty()) {
-      // If the opposite sale exists, the source's caps bound its payouts, and must not rise.
+      // If a sale in the opposite direction exists, the source's caps also bound that sale's
+      // payouts, so they must not be raised.
       if (destination.offer(source.id()).isEmpty()) {
         selling.add(source.setCaps(seller, destination.id(), priceCaps()));
       }
@@ -316,7 +328,7 @@ public final class PoolSetup {
   }
 
   /**
-   * Checks the finished pools, and passes on what is only doubtful.
+   * Checks the finished pools, and passes warnings and undecided checks to {@code doubts}.
    *
    * @throws Refusal if something keeps purchases from working
    */

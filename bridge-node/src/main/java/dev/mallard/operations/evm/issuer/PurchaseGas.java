@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * The gas that a pool gives a purchase, and the gas that the destination needs to pay a new
- * account.
+ * The gas limit that a gas pool gives the payout of a purchase, and the gas that the destination
+ * needs to pay a new account.
  *
- * @param needed the need now or after a scheduled fork, whichever is higher
+ * @param needed the gas that is needed now or after a scheduled fork, whichever is higher
  * @param isFixed whether the pool is from release 0.5.0, whose sponsor cannot change the gas
  */
 public record PurchaseGas(

@@ -28,8 +28,9 @@ record RouteAdoption(
   static final String SECOND_ROUTE = "second-route";
 
   /**
-   * Returns the named contracts and the adopted ones. It adopts one at a time, because each one's
-   * links can decide about the next.
+   * Returns the contracts that the user has named, and the existing contracts that are to be reused
+   * for the route. It picks one at a time, because the contracts that each one is linked with can
+   * decide the next pick.
    *
    * @param allowsSecond whether another issuer may have a listed route for the token
    */
@@ -72,7 +73,9 @@ record RouteAdoption(
               + ". To continue that route, give its issuer with --issuer. To deploy another, add"
               + (" --accept " + SECOND_ROUTE));
     }
-    // A contract that is out of service only identifies a token's route, which is then refused.
+    // A contract that has handed over its token, or still awaits it, is not reusable. It stays a
+    // candidate only if nothing else identifies an existing token's route, so that the command
+    // finds that route and refuses to continue it.
     if (!end.holdsExistingToken() || own.stream().anyMatch(RouteEnd::isInService)) {
       own.removeIf(one -> !one.isInService());
     }
@@ -80,8 +83,9 @@ record RouteAdoption(
   }
 
   /**
-   * Drops each reserve or new token that has no link yet, but that another listed route has linked.
-   * Their custody is the same in many routes, so it does not show to which one they belong.
+   * Drops a candidate that is not linked yet if a contract of another listed route names it. This
+   * applies to contracts that create their own token or pay from a native-token reserve. Their
+   * settings are the same in many routes, and so do not show which route they belong to.
    */
   private void dropThoseOfOtherRoutes(Map<RsmId, List<RouteEnd>> candidates) {
     List<RouteEnd> all = candidates.values().stream().flatMap(List::stream).toList();
@@ -99,8 +103,9 @@ record RouteAdoption(
   }
 
   /**
-   * Returns a contract that is linked with the route so far. An existing token identifies the route
-   * while it has no contract. Otherwise only a contract without links can join.
+   * Picks the next contract to reuse. The first choice is a contract that is linked with the route
+   * found so far. While the route has no contract yet, the next is a linked contract that holds the
+   * requested existing token. Otherwise only a contract that is not linked can join.
    */
   private Optional<RouteEnd> choose(Map<RsmId, List<RouteEnd>> candidates, LinkedRoute route)
       throws Refusal {

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a route's lock backs the supply on its other chains. The holders of an unbacked
- * supply could take the tokens that others have locked.
+ * Checks that the tokens that a route has locked on one chain cover the token's supply on its other
+ * chains. The holders of an unbacked supply could take the tokens that others have locked.
  */
 final class RouteBacking {
   private static final String UNCHECKED = "the backing of the token's supply cannot be checked: ";
@@ -31,7 +31,8 @@ final class RouteBacking {
   private RouteBacking() {}
 
   /**
-   * Refuses an unbacked supply, if the lock or an existing supply is about to join the route.
+   * Refuses a supply that locked tokens do not cover. It checks only if the locking contract, or a
+   * token that already has a supply, is about to join the route.
    *
    * @param planned all of the route's chains whose files the command has
    */
@@ -52,7 +53,7 @@ final class RouteBacking {
     WantedEnd locking = lock.orElseThrow();
     RouteEnd deployed = route.byChain().get(locking.chain());
     BigInteger balance = balanceOf(deployed);
-    // An open transfer's tokens are in no chain's supply, but the lock must back them too.
+    // Tokens in flight are in no chain's supply, but the locked tokens must cover them too.
     OpenTransfers open = OpenTransfers.of(chains.all(), route, RouteBounds.ALL);
     if (!open.unverified().isEmpty()) {
       throw new Refusal(UNCHECKED + open.unverified().getFirst());
@@ -84,7 +85,10 @@ final class RouteBacking {
     }
   }
 
-  /** Returns the whole tokens that circulate on each chain that has some, apart from the lock's. */
+  /**
+   * Returns the supply, in whole tokens, on each chain that has any, except the chain that locks
+   * the token.
+   */
   private static SequencedMap<WantedEnd, BigDecimal> supplies(
       KnownChains chains, LinkedRoute route, Collection<WantedEnd> planned) throws IOException {
     SequencedMap<WantedEnd, BigDecimal> supplies = new LinkedHashMap<>();

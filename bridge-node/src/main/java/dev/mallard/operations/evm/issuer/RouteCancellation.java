@@ -68,7 +68,10 @@ public record RouteCancellation(
         : end.contract().payoutsOf(Payout.Selection.from(remotes.getFirst()));
   }
 
-  /** A payout that ends meanwhile must not keep the later ones from being cancelled. */
+  /**
+   * Lets a cancellation step be skipped if its payout was released or cancelled meanwhile, so that
+   * the later payouts are still cancelled.
+   */
   private Step tolerant(Step step) {
     return step.with(
         step.isDone(),

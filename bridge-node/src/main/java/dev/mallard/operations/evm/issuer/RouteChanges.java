@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks and plans an issuer's changes to one of a route's contracts. */
 public record RouteChanges(RouteEnd end, Consumer<String> warnings) {
-  /** Fails if the contract must not pay more for a remote chain's messages. */
+  /** Fails if it is unsafe to let the contract pay out more for a remote chain's messages. */
   @FunctionalInterface
   public interface LooseningCheck {
     void check(RsmId remote) throws IOException;
@@ -79,7 +79,8 @@ public record RouteChanges(RouteEnd end, Consumer<String> warnings) {
   }
 
   /**
-   * Plans to set the arrival gas for one linked chain, or for all if {@code to} is null.
+   * Plans to set the gas limit with which transfers execute on one of the route's other chains, or
+   * on all of them if {@code to} is null.
    *
    * @param chosen empty for the gas that each destination needs
    * @param onFailure receives the reason for each chain that is left out
@@ -113,7 +114,10 @@ public record RouteChanges(RouteEnd end, Consumer<String> warnings) {
     return steps;
   }
 
-  /** Checks the removal of the verifier, after which only the limits bound the payouts. */
+  /**
+   * Checks a change of roles if it removes the verifier, which confirms large payouts. Afterwards
+   * only the rate limits bound the payouts.
+   */
   public void checkRoles(RouteRoles wanted, LooseningCheck guard) throws IOException {
     if (wanted.verifier().isPresent() || end.roles().verifier().isEmpty()) {
       return;

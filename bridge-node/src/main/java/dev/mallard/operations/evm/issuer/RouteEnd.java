@@ -58,7 +58,7 @@ public record RouteEnd(
     if (custody.isEmpty()) {
       return Optional.empty();
     }
-    // An issuer's faulty token must not prevent a pause.
+    // An unreadable token of the issuer's counts as unknown, so that it cannot prevent a pause.
     BridgeAddress held = custody.get().token();
     TokenMetadata token =
         contract.hasOwnToken()
@@ -94,37 +94,47 @@ public record RouteEnd(
     return Eip55.checksummed(address()) + " on " + chainLabel(id());
   }
 
-  /** Returns whether this contract is linked with that one. */
+  /** Returns whether this contract has recorded {@code other} as its counterpart on that chain. */
   boolean names(RouteEnd other) {
     RouteLink link = links.get(other.id());
     return link != null && link.peer().equals(other.address());
   }
 
-  /** Returns whether a link names this contract, with the right decimals and lock. */
+  /**
+   * Returns whether another contract's {@link RouteLink} names this contract, and correctly states
+   * its token's decimals and whether it locks the token.
+   */
   boolean isDescribedBy(RouteLink link) {
     return link.matches(address(), custody);
   }
 
-  /** Returns whether this contract's link with that one exists and is right. */
+  /**
+   * Returns whether this contract has a {@link RouteLink} to {@code other} that describes it
+   * correctly.
+   */
   boolean describes(RouteEnd other) {
     RouteLink link = links.get(other.id());
     return link != null && other.isDescribedBy(link);
   }
 
-  /** Returns whether the contract has its token: it neither awaits nor has made a hand-over. */
+  /**
+   * Returns whether the contract controls its token: it has not handed the token to a successor,
+   * and does not await it from a predecessor.
+   */
   boolean isInService() {
     return !awaitsHandOver && successor.isEmpty();
   }
 
-  /** Returns whether one of the contract's links has carried a transfer. */
+  /** Returns whether the contract has carried a transfer to or from any other chain. */
   boolean isUsed() {
     return links.values().stream().anyMatch(RouteLink::isPermanent);
   }
 
-  /** Returns whether this contract has sent a transfer to that one. */
+  /** Returns whether this contract has sent a transfer to {@code other}. */
   boolean hasSentTo(RouteEnd other) throws IOException {
     RouteLink link = links.get(other.id());
-    // Every link of release 0.5.0 is permanent, so only the logs show its use.
+    // In release 0.5.0, a link to another chain is permanent even before its first transfer, so
+    // only the logs show whether it was used.
     return link != null
         && names(other)
         && link.isPermanent()
@@ -139,7 +149,7 @@ public record RouteEnd(
     return roles.issuer().equals(account) || roles.guardian().equals(Optional.of(account));
   }
 
-  /** Formats an amount of this chain's unit. */
+  /** Formats an amount that is given in the smallest units of the token on this chain. */
   public String format(BigInteger units) {
     return custody.isNative()
         ? chain().currency().exact(units)
@@ -167,13 +177,16 @@ public record RouteEnd(
     };
   }
 
-  /** Returns the limit on what a linked chain causes here. A capacity of zero pays nothing. */
+  /**
+   * Returns the rate limit on the payouts and refunds that another chain's messages cause here.
+   * With a capacity of zero, the limit lets nothing through.
+   */
   public Rate rate(RsmId remote) throws IOException {
     var limit = chain().read(new TokenRouteReader(address()).limitOf(number(remote)));
     return new Rate(limit.capacity(), limit.perSecond());
   }
 
-  /** Returns whether {@link #setLimit} would let a linked chain's messages take more. */
+  /** Returns whether {@link #setLimit} would let another chain's messages cause more payouts. */
   public boolean isLoosenedBy(RsmId remote, Rate wanted) throws IOException {
     return wanted.capacity().signum() > 0
         && !wanted.equals(rate(remote))
@@ -195,7 +208,10 @@ public record RouteEnd(
         .describe(this::format, rate.capacity());
   }
 
-  /** Returns a step that makes a link, or replaces a wrong one that has carried no transfer. */
+  /**
+   * Returns a step that links this contract with its counterpart on another chain. It also replaces
+   * a wrong {@link RouteLink} that has carried no transfer.
+   */
   Step link(Wallet issuer, RouteEnd peer, Rate rate) {
     boolean isLocking = peer.custody.mode() == RouteMode.LOCK;
     var call =
@@ -219,14 +235,17 @@ public record RouteEnd(
     return isOf050 ? step.permanent(peer.describeTrust()) : step;
   }
 
-  /** Says what a link with this contract commits another to. */
+  /** Describes what another of the route's contracts comes to trust by linking with this one. */
   String describeTrust() {
     return ("the route trusts " + label() + ", whose amounts have " + custody.decimals())
         + " decimals"
         + (custody.mode() == RouteMode.LOCK ? ", as the only contract that locks the token" : "");
   }
 
-  /** Returns a step that opens or closes a link. A contract of release 0.5.0 cannot do either. */
+  /**
+   * Returns a step that allows or stops new transfers with another chain, by opening or closing its
+   * {@link RouteLink}. A contract of release 0.5.0 cannot do either.
+   */
   public Step setOpen(Wallet issuer, RsmId remote, boolean isOpen) {
     return new Step(
         (isOpen ? "open" : "close") + " the link with " + chainLabel(remote),
@@ -236,7 +255,8 @@ public record RouteEnd(
   }
 
   /**
-   * Returns a step that changes a limit. It is skipped for equal values, which keeps the buckets.
+   * Returns a step that changes the rate limit for a chain. It is skipped if the values are
+   * unchanged, which preserves the count of the capacity that is already used.
    */
   public Step setLimit(Wallet issuer, RsmId remote, Rate rate) {
     return new Step(
@@ -259,7 +279,8 @@ public record RouteEnd(
   }
 
   /**
-   * Returns a step that sets the gas of each transfer to a chain. It may follow that chain's link.
+   * Returns a step that sets the gas limit with which transfers execute on another chain. It may
+   * come after the step that links that chain, in the same plan.
    */
   public Step setArrivalGas(Wallet issuer, RsmId remote, ArrivalTarget target) {
     var call =
@@ -279,13 +300,19 @@ public record RouteEnd(
     return issuer.following(() -> contract.link(remote).isPresent(), step);
   }
 
-  /** Returns the arrival gas that a chain needs, now and after its scheduled forks. */
+  /**
+   * Returns the gas that a route's transfer needs to execute on a chain, now and after the chain's
+   * scheduled forks.
+   */
   public static ArrivalTarget neededOn(DeployedChain destination) throws IOException {
     return ArrivalTarget.atLeast(
         MessageGas.needs(destination.chain().stateGasAhead()).arrivalGas(Carrier.Kind.ROUTE));
   }
 
-  /** Describes the step that follows a new link, unless the default arrival gas suffices. */
+  /**
+   * Describes the step that raises the gas limit of transfers to a newly linked chain. Returns
+   * empty if the default limit suffices.
+   */
   static Optional<String> describeRaise(DeployedChain destination) throws IOException {
     return Optional.of(neededOn(destination))
         .filter(target -> !target.isMetBy(Carrier.Kind.ROUTE.gasMin()))
@@ -328,7 +355,10 @@ public record RouteEnd(
         caller.transaction(EncodedCall.toRoute(address(), route -> route.cancel(payout.key()))));
   }
 
-  /** Returns a step that makes a chain's waiting payouts void, also those that arrive before it. */
+  /**
+   * Returns a step that cancels all waiting payouts and refunds that a chain has caused, including
+   * those that arrive before the step executes.
+   */
   public Step cancelAll(Wallet guardian, RsmId remote, List<Payout> waiting) {
     BigInteger total =
         waiting.stream().map(Payout::amount).reduce(BigInteger.ZERO, BigInteger::add);
@@ -347,7 +377,7 @@ public record RouteEnd(
             EncodedCall.toRoute(address(), route -> route.cancelAll(number(remote)))));
   }
 
-  /** Names the holders, as in "issuer 0x…, no guardian, verifier 0x…". */
+  /** Names the accounts that hold the roles, as in "issuer 0x…, no guardian, verifier 0x…". */
   public static String describe(RouteRoles roles) {
     return ("issuer " + Eip55.checksummed(roles.issuer()))
         + roles

@@ -19,18 +19,23 @@ import java.util.SequencedMap;
 import java.util.function.Consumer;
 
 /**
- * Plans a route's links in rounds. It first makes or corrects both ends of a link, and opens them
- * only once the chains show that they are right.
+ * Plans the links of a token route: the records by which each of its contracts names its
+ * counterpart on another chain. This takes several passes. It first creates or corrects the links
+ * in both directions, and opens them for transfers only once the chains show that they are right.
  */
 final class RouteLinking {
-  /** The limit of each link that is missing or wrong, by its own chain and the linked one. */
+  /**
+   * The rate limit to set for each {@link RouteLink} that is missing or wrong. The key is the
+   * stream from the chain that stores the link to the chain that it names.
+   */
   private final SequencedMap<StreamId, Rate> missing = new LinkedHashMap<>();
 
-  /** All links that are not both right and open. */
+  /** The {@link RouteLink}s that are missing, wrong, or not yet open for transfers. */
   private final List<StreamId> unfinished = new ArrayList<>();
 
   /**
-   * Finds the unfinished links between the connected chains.
+   * Finds the {@link RouteLink}s that are missing, wrong or closed, between the chains that the
+   * bridge connects.
    *
    * @param planned all of the route's chains whose files the command has
    */
@@ -87,7 +92,10 @@ final class RouteLinking {
     }
   }
 
-  /** Returns the links that were unfinished at first, each from its own chain to the linked one. */
+  /**
+   * Returns the {@link RouteLink}s that {@link #find} found missing, wrong or closed. Each is given
+   * as the stream from the chain that stores it to the chain that it names.
+   */
   List<StreamId> unfinished() {
     return List.copyOf(unfinished);
   }
@@ -116,7 +124,10 @@ final class RouteLinking {
     return steps;
   }
 
-  /** Returns the steps that a contract's issuer can take towards one peer in this round. */
+  /**
+   * Returns the steps that a contract's issuer can take now to link it with {@code peer} and open
+   * it for transfers. Executing them can make further steps possible.
+   */
   List<Step> steps(LinkedRoute route, RouteEnd end, RouteEnd peer, Wallet issuer, boolean isFunded)
       throws IOException {
     StreamId id = new StreamId(end.id(), peer.id());
@@ -139,17 +150,22 @@ final class RouteLinking {
 
   private static boolean mayLink(LinkedRoute route, RouteEnd end, RouteEnd peer, boolean isFunded) {
     if (end.isOf050()) {
-      // Such a link is open at once, so it comes last, unless its other end is no different.
+      // A contract of release 0.5.0 takes transfers as soon as it is linked, so it is linked only
+      // after its peer. If the peer is of that release too, neither waits for the other.
       return isFunded
           && (peer.isOf050() ? route.correctable().isEmpty() : mayOpen(route, end, peer));
     }
-    // The contract refuses a link with the lock while a wrong link names another lock.
+    // Only one chain may lock the token. The contract therefore refuses to link the locking chain
+    // while a wrong link still marks another chain as locking.
     return peer.custody().mode() != RouteMode.LOCK
         || end.links().entrySet().stream()
             .noneMatch(one -> one.getValue().isLocking() && !one.getKey().equals(peer.id()));
   }
 
-  /** Tokens travel on from any chain, so no link opens while another is wrong. */
+  /**
+   * Returns whether transfers to {@code peer} may be allowed. Tokens can travel on from any chain
+   * of the route, so no {@link RouteLink} opens while another one is wrong.
+   */
   private static boolean mayOpen(LinkedRoute route, RouteEnd end, RouteEnd peer) {
     return peer.describes(end) && route.correctable().isEmpty();
   }

@@ -51,7 +51,8 @@ public record RouteReport(
    * One of the route's contracts.
    *
    * @param token zero for the native token
-   * @param held the tokens that a lock or a reserve can pay
+   * @param held the contract's balance, if it locks the token or pays the native token from a
+   *     pre-funded reserve
    * @param circulating the native tokens that a reserve has paid and not taken back
    * @param topUp what a reserve lacks for its waiting refunds and payouts; empty if they may be
    *     forged
@@ -78,9 +79,10 @@ public record RouteReport(
       List<Waiting> payouts) {}
 
   /**
-   * A link, with the limit on the payouts and refunds that its chain causes.
+   * The contract's connection to one other chain, with the rate limit on the payouts and refunds
+   * that this other chain causes.
    *
-   * @param stage closed, open, used or draining
+   * @param stage closed, open, used or draining; see {@link RouteLink.Stage}
    * @param free the part of the capacity that would be paid now without a wait
    */
   public record Link(
@@ -106,7 +108,10 @@ public record RouteReport(
       boolean awaitsVerifier,
       Optional<Instant> readyAt) {}
 
-  /** Reads and checks a route. A chain that fails leaves it unverified. */
+  /**
+   * Reads and checks a route. If one of its chains cannot be read, the route is reported as
+   * unverified.
+   */
   public static RouteReport read(KnownChains chains, LinkedRoute route) throws IOException {
     List<Finding> findings = route.checkCreations();
     boolean isProven = findings.stream().noneMatch(Finding::fails);
@@ -153,13 +158,16 @@ public record RouteReport(
         chains.forgerySign(end.id(), source, doubts::add).ifPresent(doubts::add);
       }
     } catch (IOException unchecked) {
-      // The other checks report the chain.
+      // The other checks report that the chain could not be read.
       return false;
     }
     return doubts.isEmpty();
   }
 
-  /** An unproven route gets no advice on how to grant it minting rights. */
+  /**
+   * Reads the state of one of the route's contracts. Advice on granting it minting rights is
+   * omitted unless a release's constructor is proven to have created the route's contracts.
+   */
   private static End read(RouteEnd end, boolean isProven, boolean mayFund, List<Finding> findings)
       throws IOException {
     RouteCustody custody = end.custody();
@@ -279,7 +287,10 @@ public record RouteReport(
     }
   }
 
-  /** Too little gas is a problem once transfers fail, and a warning before a scheduled fork. */
+  /**
+   * Reports if transfers to {@code peer} get too little gas. That is an error if they already fail,
+   * and a warning if they will fail only after a scheduled fork.
+   */
   private static void checkArrivalGas(RouteEnd end, RouteEnd peer, List<Finding> findings)
       throws IOException {
     long given = Objects.requireNonNull(end.links().get(peer.id())).arrivalGas();

@@ -46,7 +46,10 @@ public record RouteRequest(
     PerChain<BridgeAddress> verifiers,
     PerChain<BigInteger> funds) {
 
-  /** Returns whether the request only tops up an existing route's reserves or roles. */
+  /**
+   * Returns whether the request only sends native tokens for an existing route: to the contracts
+   * that pay from a reserve, or to the guardian and the verifier for gas.
+   */
   public boolean onlyPays() {
     List<RsmId> chains = existing.stream().map(RouteEnd::id).toList();
     return limits.capacities().isEmpty()
@@ -54,7 +57,10 @@ public record RouteRequest(
         && ends.stream().allMatch(end -> end instanceof Reserve && chains.contains(end.chain()));
   }
 
-  /** Returns whether the request is for an ERC-20 lock without links, which is to back a supply. */
+  /**
+   * Returns whether the request only deploys a contract that locks an ERC-20 token, without
+   * connecting it to other chains. The issuer then funds it to back a supply that exists elsewhere.
+   */
   boolean onlyLocks() {
     return limits.capacities().isEmpty()
         && ends.size() == 1
@@ -84,7 +90,8 @@ public record RouteRequest(
       PerChain<BridgeAddress> given,
       Function<RouteRoles, Optional<BridgeAddress>> holderIn)
       throws IOException {
-    // An interrupted first run must end with the same roles as one without an interruption.
+    // A contract that is not linked yet, and whose role was given for its chain alone, sets no
+    // default. A resumed first run thus ends with the same roles as an uninterrupted one.
     List<RouteEnd> ends =
         route.ends().stream()
             .filter(end -> !end.links().isEmpty() || !given.specific().containsKey(end.id()))
@@ -116,8 +123,8 @@ public record RouteRequest(
   }
 
   /**
-   * Refuses a role or a limit that differs from an existing contract's. If the request names
-   * chains, its limits apply only to their links.
+   * Refuses a role or a rate limit that differs from an existing contract's. If the request names
+   * chains, only the limits on transfers to and from those chains are compared.
    */
   void requireUnchanged(LinkedRoute route) throws IOException {
     List<RsmId> named = ends.stream().map(End::chain).toList();
@@ -172,14 +179,15 @@ public record RouteRequest(
   public record Reserve(RsmId chain, BigInteger wei) implements End {}
 
   /**
-   * The rate limits of links.
+   * The rate limits on the transfers between the route's chains.
    *
    * @param capacities in whole tokens, by the chain that causes the payouts
    */
   public record Limits(
       PerChain<BigDecimal> capacities, Duration refill, Predicate<String> accepts) {
     /**
-     * Returns the limit on what {@code source} causes on {@code chain}.
+     * Returns the rate limit on the payouts and refunds that messages from {@code source} cause on
+     * {@code chain}.
      *
      * @throws Refusal if there is none, the token cannot represent it, or it would pay nothing
      */

@@ -24,7 +24,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Finds routes by following their links. It reads each contract once. Not thread-safe. */
+/**
+ * Finds token routes by following each contract's {@link RouteLink}s to its counterparts on other
+ * chains. It reads each contract once. Not thread-safe.
+ */
 public final class RouteSearch {
   private final KnownChains chains;
   private final Map<Location, Optional<RouteEnd>> known = new HashMap<>();
@@ -101,7 +104,8 @@ public final class RouteSearch {
   }
 
   /**
-   * Returns the route of some contracts: they, and on further chains all that their links reach.
+   * Returns the route that the given contracts belong to. It consists of them and, on the other
+   * chains, of the contracts that their {@link RouteLink}s lead to.
    */
   public LinkedRoute around(List<RouteEnd> first) {
     SequencedMap<RsmId, RouteEnd> ends = new LinkedHashMap<>();
@@ -136,15 +140,16 @@ public final class RouteSearch {
     return new LinkedRoute(ends, unread, correctable);
   }
 
-  /** Returns whether any of a contract's links belongs to its route. */
+  /** Returns whether a contract is linked with at least one other contract of its own route. */
   boolean hasPeer(RouteEnd end) {
     return end.links().entrySet().stream()
         .anyMatch(one -> !isAstray(end, one.getKey(), one.getValue()));
   }
 
   /**
-   * Returns whether an unused link leads out of its route: to other code, to a contract that is
-   * paired with another, or past a listed contract that links back.
+   * Returns whether a {@link RouteLink} that has carried no transfer names a contract outside its
+   * route. That is so if the named address is no token route, or if it does not link back and
+   * either is paired with another contract, or a different listed contract links back instead.
    */
   private boolean isAstray(RouteEnd end, RsmId remote, RouteLink link) {
     if (link.isPermanent()) {
@@ -174,7 +179,11 @@ public final class RouteSearch {
     return read(chain, address).filter(one -> one.names(other)).isPresent();
   }
 
-  /** A transfer that the named contract has sent can be refunded only over this very link. */
+  /**
+   * Returns whether a contract's {@link RouteLink} to a chain may be replaced. It must stay if it
+   * is permanent, or if the contract that it names has sent a transfer here, because that transfer
+   * can be refunded only over this link.
+   */
   private boolean isReplaceable(RouteEnd end, RsmId remote) {
     RouteLink link = end.links().get(remote);
     if (link == null || link.isPermanent()) {
@@ -262,7 +271,8 @@ public final class RouteSearch {
     read(chain, address)
         .ifPresent(end -> {
           LinkedRoute route = around(List.of(end));
-          // A faulty route can name another route's contract, which must stay.
+          // A faulty route can name another route's contract. That contract is left out, so that
+          // the caller does not treat it as part of this route.
           route.ends().stream()
               .filter(peer -> around(List.of(peer)).ends().contains(end) || peer.links().isEmpty())
               .forEach(peer -> linked.put(peer.id(), peer.address()));

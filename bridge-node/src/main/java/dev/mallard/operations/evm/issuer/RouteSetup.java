@@ -30,8 +30,9 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Plans what a requested route still lacks: first its contracts, then its links and reserves. It
- * changes no role and no limit that is already set, so that a repeat cannot undo a later decision.
+ * Plans what a requested token route still lacks: first its contracts, then the links between them
+ * and the funding of its native-token reserves. It changes no role and no limit that is already
+ * set, so that repeating the command cannot undo a later decision.
  */
 public final class RouteSetup {
   private final KnownChains chains;
@@ -39,7 +40,10 @@ public final class RouteSetup {
   private final AccountKey key;
   private final Consumer<String> warnings;
 
-  /** The route's contracts, apart from those that only their links name. */
+  /**
+   * The route's known contracts by chain. It omits those that are found only by following another
+   * contract's link.
+   */
   private final SequencedMap<RsmId, BridgeAddress> deployed = new LinkedHashMap<>();
 
   /** The contract on each of the route's chains whose file the command has, as it is or will be. */
@@ -102,7 +106,10 @@ public final class RouteSetup {
     return setup;
   }
 
-  /** Returns the streams whose messages the unfinished links would pay. */
+  /**
+   * Returns the streams whose messages will start to cause payouts once this setup has linked the
+   * route's contracts and opened them for transfers.
+   */
   public List<StreamId> newStreams() {
     return linking.unfinished().stream().map(StreamId::reverse).toList();
   }
@@ -189,8 +196,9 @@ public final class RouteSetup {
   }
 
   /**
-   * Refuses new links unless the whole route is the issuer's, because tokens travel on from any of
-   * its chains. Any account can deploy a contract, link it, and then hand it to the issuer.
+   * Refuses to link further chains unless all of the route's contracts have the expected issuer,
+   * because tokens can travel on from any of its chains. Any account can deploy a contract, link it
+   * with its own, and then hand it to the issuer.
    */
   private void requireOwn(LinkedRoute route) throws IOException {
     if (request.existing().isEmpty() && !route.unverified().isEmpty()) {
@@ -203,7 +211,10 @@ public final class RouteSetup {
     }
   }
 
-  /** A peer's issuer can link a chain of its own, and so create any amount. */
+  /**
+   * Refuses a contract that has another issuer than the expected one. That issuer could link the
+   * route with a chain that it controls, and so create any amount of the token.
+   */
   private void requireIssuer(RsmId chain, BridgeAddress actual) throws IOException {
     if (!actual.equals(issuerOn(chain))) {
       throw new Refusal(
@@ -244,7 +255,11 @@ public final class RouteSetup {
     return roles;
   }
 
-  /** A route whose links are draining can still need a payment, so that its refunds can end. */
+  /**
+   * Refuses a route that has errors that cannot be corrected, or that is being replaced. A request
+   * that only pays is allowed while the route drains its last transfers, because their refunds may
+   * need the funds.
+   */
   private void requireContinuable(LinkedRoute route) throws Refusal {
     List<String> obstacles = new ArrayList<>(route.handOvers());
     obstacles.addAll(request.onlyPays() ? route.errors() : route.uncorrectableErrors());
@@ -272,7 +287,10 @@ public final class RouteSetup {
     return missing;
   }
 
-  /** Plans the missing contracts. Each is listed as soon as it exists. */
+  /**
+   * Plans the deployment of the missing contracts. Each is added to its chain file as soon as it
+   * exists.
+   */
   public List<Plan> planDeployments(SetupSteps.Recorder listing) throws IOException {
     List<Plan> plans = new ArrayList<>();
     for (WantedEnd end : undeployed(read())) {
@@ -310,7 +328,8 @@ public final class RouteSetup {
   }
 
   /**
-   * Returns the links that are not right and open yet, each from its own chain to the linked one.
+   * Returns the links between the route's contracts that are still missing, wrong or closed. Each
+   * is given as the stream from the chain that stores it to the chain that it names.
    */
   public List<StreamId> remainingLinks(LinkedRoute route) {
     return linking.remaining(route);
@@ -339,7 +358,8 @@ public final class RouteSetup {
           steps.addAll(linking.steps(route, end, peer, wallet, isFunded));
         }
       }
-      // A payment to the reserve ends a Safe's batch, so it comes last.
+      // A payment that funds the contract's native-token reserve must be the last call of a Safe's
+      // batch, so it comes last.
       RoleFunding gas = funding.get(end.id());
       if (gas != null && fundsRoles) {
         steps.addAll(gas.steps(wallet));
@@ -365,7 +385,10 @@ public final class RouteSetup {
     return plans;
   }
 
-  /** A transfer to a reserve would fail before its funding, so no link opens until then. */
+  /**
+   * Returns whether each contract that pays the native token from a reserve has the requested
+   * funds. Transfers to it would fail without them, so the route is not opened until then.
+   */
   private boolean areReservesFunded(LinkedRoute route) throws IOException {
     Map<RsmId, BigInteger> asked = new HashMap<>();
     for (RouteRequest.End end : request.ends()) {
@@ -395,7 +418,10 @@ public final class RouteSetup {
    * @param recipients the description of each account
    */
   record RoleFunding(BigInteger target, Map<BridgeAddress, String> recipients) {
-    /** Leaves out the issuer, which pays, and contracts, whose callers pay the gas. */
+    /**
+     * Selects the accounts to top up. It leaves out the issuer, which pays the top-up, and
+     * contracts, whose callers pay the gas.
+     */
     static RoleFunding of(
         KnownChains chains,
         RsmId chain,
@@ -441,9 +467,9 @@ public final class RouteSetup {
     private RouteOrigins() {}
 
     /**
-     * Proves and describes each contract's creation. Any account can deploy a contract, link it,
-     * and then hand it to the issuer, so the user must name one whose first issuer was not the
-     * user's.
+     * Proves and describes each contract's creation. Any account can deploy a contract, link it
+     * with its own, and then hand it to the issuer. A contract whose first issuer was not the
+     * user's is therefore accepted only if the user names it with {@code --route}.
      *
      * @param account the acting account
      */
@@ -460,7 +486,8 @@ public final class RouteSetup {
         creations.put(end, creation);
         describe(route, end, creation, output);
       }
-      // A name covers the contracts that its links reach, but none that only link to it.
+      // Naming a contract also accepts the contracts that its links lead to, but not a contract
+      // that merely links to it.
       List<RouteEnd> named = new RouteSearch(chains).around(request.namedByAddress()).ends();
       for (RouteEnd end : route.ends()) {
         Creation creation = Objects.requireNonNull(creations.get(end));

@@ -25,9 +25,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The state of a route and its successor when they were read, and the steps that follow from it. A
- * successor copies the route's tokens, roles and limits, and takes the facts of each link from the
- * other end, so that it repairs a wrong link.
+ * The state of a token route and of the successor that replaces it, and the steps that follow from
+ * that state. A successor copies the route's tokens, roles and limits. It reads each counterpart's
+ * address and decimals from that counterpart itself, so it repairs a wrong {@link RouteLink}.
  *
  * @param target the chain files of the bridge that the successor uses
  * @param next the successor's contracts that exist
@@ -82,7 +82,11 @@ public record RouteSuccession(
     return succession;
   }
 
-  /** Any account can deploy a contract that names a predecessor, so its creation must be proven. */
+  /**
+   * Finds the existing successor of an old contract. Any account can deploy a contract that names a
+   * predecessor, so a candidate counts only if its creation is proven, with the old contract's
+   * issuer.
+   */
   private Optional<RouteEnd> findSuccessor(RouteEnd old, Optional<BridgeAddress> created)
       throws IOException {
     RouteSearch search = new RouteSearch(target);
@@ -126,7 +130,10 @@ public record RouteSuccession(
     return (old.successor().isPresent() ? nextOf(old) : old).roles().issuer();
   }
 
-  /** Returns the contracts with which the successor of one is to be linked. */
+  /**
+   * Returns the old contracts that {@code old} is linked with in both directions. Its successor is
+   * to be linked with their successors.
+   */
   public List<RouteEnd> peersOf(RouteEnd old) {
     return route.ends().stream()
         .filter(peer -> old.links().containsKey(peer.id()) && peer.links().containsKey(old.id()))
@@ -172,7 +179,10 @@ public record RouteSuccession(
     return plans;
   }
 
-  /** Links a successor with its peers. The links stay closed. */
+  /**
+   * Plans to link an old contract's successor with the successors on the other chains. They take no
+   * transfers until {@link #open} has run.
+   */
   public List<Step> link(RouteEnd old, Wallet issuer) throws IOException {
     List<Step> steps = new ArrayList<>();
     RouteEnd heir = nextOf(old);
@@ -192,7 +202,10 @@ public record RouteSuccession(
         old.links().keySet().stream().map(remote -> old.setOpen(issuer, remote, false)).toList());
   }
 
-  /** Names the contract in each step's description, because one plan changes both. */
+  /**
+   * Prefixes each step's description with the contract that it concerns, because one plan changes
+   * both the old contract and its successor.
+   */
   private static List<Step> concerning(String contract, List<Step> steps) {
     return steps.stream()
         .map(step ->
@@ -200,7 +213,10 @@ public record RouteSuccession(
         .toList();
   }
 
-  /** Gives the successor the token, after any change of roles, limits or pauses since its links. */
+  /**
+   * Plans to hand the token to the successor. The steps first copy the old contract's roles, limits
+   * and pauses, which may have changed since the successor was linked.
+   */
   public List<Step> handOver(RouteEnd old, Wallet issuer) throws IOException {
     List<Step> steps = new ArrayList<>();
     if (old.successor().isPresent()) {
@@ -231,7 +247,10 @@ public record RouteSuccession(
     return steps;
   }
 
-  /** Opens a successor's links that are right at both ends, unless they were in use before. */
+  /**
+   * Plans to open a successor for transfers with each chain whose {@link RouteLink}s are right in
+   * both directions. It skips a link that the successor has already used.
+   */
   public List<Step> open(RouteEnd old, Wallet issuer) {
     RouteEnd heir = nextOf(old);
     return usedPeersOf(old)
@@ -242,7 +261,10 @@ public record RouteSuccession(
         .toList();
   }
 
-  /** Opens an old contract's links again, if they are right at both ends. */
+  /**
+   * Plans to open an old contract for transfers again, with each chain whose {@link RouteLink}s are
+   * right in both directions.
+   */
   public List<Step> reopen(RouteEnd old, Wallet issuer) {
     return usedPeersOf(old)
         .filter(peer -> isMutual(old, peer))
@@ -251,8 +273,9 @@ public record RouteSuccession(
   }
 
   /**
-   * Only {@code route deploy} opens an unused contract, because it checks that its supply is
-   * backed.
+   * Returns the counterparts with which transfers may be opened here. A contract that has never
+   * carried a transfer is left to {@code mallard route deploy}, which first checks that locked
+   * tokens back its supply.
    */
   private Stream<RouteEnd> usedPeersOf(RouteEnd old) {
     return peersOf(old).stream()

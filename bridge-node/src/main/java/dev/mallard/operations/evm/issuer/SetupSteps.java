@@ -12,7 +12,10 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.Optional;
 
-/** The steps that deploy and fund a route or a gas pool. A repeated command takes neither twice. */
+/**
+ * The steps that deploy and fund a route or a gas pool. A repeated command does not deploy or pay
+ * twice.
+ */
 public final class SetupSteps {
 
   private SetupSteps() {}

@@ -58,7 +58,7 @@ public record TokenProbe(DeployedChain chain, BridgeAddress token) {
     return metadata;
   }
 
-  /** Refuses a token whose balance in a lock would change by itself. */
+  /** Refuses a rebasing token, whose locked balance would change without a transfer. */
   void requireLockable() throws IOException {
     if (token.equals(BridgeAddress.ZERO)) {
       return;

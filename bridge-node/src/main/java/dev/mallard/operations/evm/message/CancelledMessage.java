@@ -15,8 +15,9 @@ import java.math.BigInteger;
 import java.util.Optional;
 
 /**
- * An outgoing message, and the claim that its destination may have opened in place of an answer
- * ([AVM-4]).
+ * An outgoing message whose failure the destination may have reported by a cancellation instead of
+ * a response ([AVM-4]). A cancellation opens a claim on the source, and settling the claim tells
+ * the sender of the failure.
  *
  * @param cause the hash of the cancellation, once that has arrived
  * @param isOpen whether the claim waits to be settled
@@ -42,7 +43,11 @@ public record CancelledMessage(Sent sent, Optional<Hash32> cause, boolean isOpen
     return new CancelledMessage(sent, cause, isOpen);
   }
 
-  /** Returns the claim's state, or empty if it has no claim and its payload fits an answer. */
+  /**
+   * Returns the state of the message's claim. Returns empty if no claim is open, settled or
+   * expected; one is expected if the sender wants the outcome and the payload is too long for a
+   * response.
+   */
   public Optional<ClaimState> state(int answeredBytesMax) {
     if (cause.isPresent()) {
       return Optional.of(isOpen ? ClaimState.OPEN : ClaimState.SETTLED);

@@ -59,7 +59,7 @@ public final class EvmDelivery {
     return position().count() >= target.index();
   }
 
-  /** Returns a plan after which the target has its outcome. */
+  /** Returns a plan that delivers all entries up to and including the target message. */
   public Plan plan() throws IOException {
     Position start = position();
     WorstCaseGas worstCase = worstCase();
@@ -129,7 +129,8 @@ public final class EvmDelivery {
   }
 
   private Delivery fetch(Position at, boolean isSimulated) throws IOException {
-    // Several bundles must never need a reservoir, which would change what their entries can do.
+    // Bundles are combined only up to the execution gas cap. Inner calls can spend gas above that
+    // cap on new state, beyond their own limits, which would change what the entries can do.
     long gasMax = Math.min(chain.gasMax(), StateGas.EXECUTION_GAS_MAX);
     WorstCaseGas worstCase = worstCase();
     BundleFetch.Capacity capacity =
