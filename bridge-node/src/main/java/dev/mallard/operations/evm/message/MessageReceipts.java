@@ -58,7 +58,10 @@ public final class MessageReceipts {
         ERRORS.nameOf(data.toArrayUnsafe()), ERRORS.explain(data.toArrayUnsafe()));
   }
 
-  /** Returns the details that the source shows, or empty if {@code sentIn} lacks the message. */
+  /**
+   * Returns a message's details as the source chain shows them, or empty if the transaction {@code
+   * sentIn} did not send that message.
+   */
   public static Optional<MessageDetails> sending(DeployedChain source, MessageId id, Hash32 sentIn)
       throws IOException {
 
@@ -103,7 +106,10 @@ public final class MessageReceipts {
         behindGateway.flatMap(GatewayResult::failure));
   }
 
-  /** Implements {@link History#gatewayResult}. */
+  /**
+   * Reads whether an ERC-7786 gateway has executed a message, as {@link History#gatewayResult}
+   * specifies.
+   */
   public static Optional<GatewayResult> gatewayResult(
       DeployedChain destination, MessageId id, BridgeAddress address, Hash32 deliveredIn)
       throws IOException {
@@ -147,7 +153,8 @@ public final class MessageReceipts {
   private static Optional<BridgeAddress> transferSender(
       MessageId id, EvmReceipt receipt, DeployedChain source) {
     long to = id.stream().destination().value();
-    // A route's event has the signature of the TokenBridge's.
+    // A token route's TransferSent event has the same signature as the TokenBridge's, so one filter
+    // and decoder serve both.
     return Stream.concat(
             Stream.of(source.file().bridge()), source.file().applications().routes().stream())
         .flatMap(carrier ->

@@ -37,13 +37,19 @@ public final class GovernancePoller {
    */
   private static final Duration AGE_MAX = Duration.ofMinutes(10);
 
-  /** The same while a proposal is open. It is shorter than a node's regular poll interval. */
+  /**
+   * Replaces {@link #AGE_MAX} while a council proposal is open. It is shorter than a node's regular
+   * poll interval.
+   */
   private static final Duration PROPOSAL_AGE_MAX = Duration.ofSeconds(55);
 
   /** The depth of a reorg that a poll notices. A deeper one shows after {@link #AGE_MAX}. */
   private static final int REORG_BLOCKS = 32;
 
-  /** Events such as {@code Paused} are listed once, because all contracts use the same topic. */
+  /**
+   * The topics of the events that make a poll read the state again. An event that several contracts
+   * emit, such as {@code Paused}, is listed once, because its topic is the same in all.
+   */
   private static final List<Hash32> EVENTS =
       Stream.of(
               Outbox.ADMINCHANGED_EVENT,
@@ -92,7 +98,8 @@ public final class GovernancePoller {
     Snapshot known = last;
     last = null;
     Snapshot current = known != null && isValid(known, chain) ? known : snapshot(chain);
-    // Warnings of other kinds change with time, or end with events that are not in EVENTS.
+    // The result is cached only if all its warnings are of these kinds. Others change with time, or
+    // end with events that are not in EVENTS.
     if (current.governance().notices().stream()
         .allMatch(notice ->
             notice.kind() == Governance.Kind.WEAKNESS

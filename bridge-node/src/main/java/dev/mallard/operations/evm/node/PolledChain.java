@@ -46,8 +46,8 @@ public final class PolledChain {
   }
 
   /**
-   * Reads the coverage, and fails if the RPC serves another chain or has not reached {@code
-   * blockMin}.
+   * Reads the share of the chain's stake whose validators run a bridge node. Fails if the RPC
+   * serves another chain or has not reached {@code blockMin}.
    */
   public StakeCoverage coverage(long blockMin) throws IOException {
     PinnedChain pinned = newest();
@@ -77,11 +77,15 @@ public final class PolledChain {
     return PinnedChain.newest(known.file(), chain.chain(), known.version());
   }
 
-  /** A configuration may lack the TokenBridge, or name a wrong StakeRegistry for a remote chain. */
+  /**
+   * Returns the contracts' addresses and version. A configuration may lack the TokenBridge, or name
+   * a wrong StakeRegistry for a remote chain, so the Outbox is asked for these addresses.
+   */
   private synchronized Contracts contracts() throws IOException {
     if (contracts == null) {
       ChainFile file = chain.file();
-      // This fails before the deployment, when the version would read as 1.
+      // This read comes first because it fails if the contracts are not deployed yet. Their version
+      // would then wrongly read as 1.
       BridgeAddress registry = chain.read(chain.outboxReader().registry());
       ContractsVersion version = chain.version();
 
@@ -90,7 +94,7 @@ public final class PolledChain {
               ? chain.read(chain.outboxReader().bridge())
               : file.bridge();
 
-      // The addresses are kept, so they must not come from another chain.
+      // The addresses are cached permanently, so the RPC must be serving the right chain.
       requireChainId();
       contracts =
           new Contracts(

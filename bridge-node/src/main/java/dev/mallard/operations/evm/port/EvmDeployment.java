@@ -61,7 +61,10 @@ import java.util.function.Consumer;
 
 /** The bridge's contracts on an opened EVM chain. */
 public final class EvmDeployment implements OpenedChain {
-  /** A younger block is no reason to probe whether the chain produces empty blocks. */
+  /**
+   * The age up to which the newest block is no sign of a stall. Only for an older block is the
+   * chain tested for whether it produces empty blocks.
+   */
   private static final Duration BLOCK_AGE_USUAL = Duration.ofHours(2);
 
   private final DeployedChain chain;
@@ -87,7 +90,10 @@ public final class EvmDeployment implements OpenedChain {
     this.gasPools = List.copyOf(GasPoolContract.listed(chain, access));
   }
 
-  /** Opens a chain with the client that suits the access. */
+  /**
+   * Opens a chain with the client that suits the caller: a command, or requests that third parties
+   * trigger.
+   */
   public static EvmDeployment open(ChainFile file, Access access, EarlierRuns earlier)
       throws IOException {
     ChainClient client =
@@ -187,7 +193,11 @@ public final class EvmDeployment implements OpenedChain {
     return DeploymentCheck.run(chain);
   }
 
-  /** A replacement needs the administrators of both contracts, so this returns the weaker one. */
+  /**
+   * Returns who can replace an expired remote validator set. That needs the administrators of both
+   * the Inbox and the Outbox, so the weaker one is reported: none, or else an externally owned
+   * account.
+   */
   @Override
   public Administrator administrator() throws IOException {
     List<BridgeAddress> admins =

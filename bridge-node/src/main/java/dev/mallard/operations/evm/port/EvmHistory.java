@@ -126,7 +126,10 @@ record EvmHistory(DeployedChain chain, PolledChain polled) implements History {
     return refunds.inFlight().size() + refunds.waiting().size();
   }
 
-  /** Spares an honest bridge the comparison of both whole histories. */
+  /**
+   * Returns whether the destination's Inbox matches this chain's accumulator, and has never had its
+   * validator set replaced. This cheap check avoids comparing both whole histories.
+   */
   private boolean hasAcceptedOnlyGenuineEntries(Deployment destination) throws IOException {
     Snapshot inbox = destination.pin(chain.id(), Snapshot.Scope.STREAMS);
     StreamPosition accepted = inbox.streams().accepted();

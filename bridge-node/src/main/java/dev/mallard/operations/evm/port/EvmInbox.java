@@ -34,7 +34,9 @@ import org.web3j.protocol.core.methods.response.Log;
 
 /** Reads the Inbox of an EVM chain. */
 record EvmInbox(DeployedChain chain) implements InboxPort {
-  /** The Outbox's {@code SIGNER_GAS}. */
+  /**
+   * The gas that the Outbox charges for each signature of a certificate, its {@code SIGNER_GAS}.
+   */
   private static final long SIGNER_GAS = 4_400;
 
   @Override
@@ -53,7 +55,8 @@ record EvmInbox(DeployedChain chain) implements InboxPort {
       }
       BigInteger epoch = stream.epoch();
       BigInteger end = chain.read(inbox.tableEnd(remote));
-      // If the Inbox has adopted another set meanwhile, the expiry may belong to that one.
+      // The epoch is read again: if the Inbox has switched to another validator set meanwhile, the
+      // expiry may belong to that set.
       if (chain.read(inbox.stream(remote)).epoch().equals(epoch)) {
         return Optional.of(new TrustedSet(epoch, end, chain.read(inbox.stakeTable(remote, epoch))));
       }
@@ -61,7 +64,10 @@ record EvmInbox(DeployedChain chain) implements InboxPort {
     throw TrustedSet.keepsChanging(chain.id());
   }
 
-  /** An EVM Inbox can serve every source whose bundles {@link #fit}. */
+  /**
+   * Finds nothing, because an EVM Inbox can accept any source whose bundles fit its transactions,
+   * which {@link #fit} checks.
+   */
   @Override
   public List<Finding> checkSource(Deployment source) {
     return List.of();

@@ -40,7 +40,10 @@ public final class EvmNetwork implements Network {
   private final ChainProfile profile;
   private final Optional<String> label;
 
-  /** The clients by their profile's overrides, which a deployment's options may change. */
+  /**
+   * One client for each set of chain profile overrides, because a deployment's options may change
+   * the overrides.
+   */
   private final Map<ChainProfile, ChainClient> clients = new HashMap<>();
 
   /** Creates an instance without sending a request. */
@@ -111,7 +114,10 @@ public final class EvmNetwork implements Network {
     return new Plan(wallet, amount.multiply(BigInteger.valueOf(steps.size())), steps);
   }
 
-  /** Without a chain file, only a probe shows that blocks are final although no tag says so. */
+  /**
+   * Returns the chain profile for payments. Without a chain file, the chain is tested for instant
+   * finality, because its blocks may be final although no block tag says so.
+   */
   private ChainProfile paymentProfile() {
     try {
       return label.isEmpty() && client(profile).profile().isFinalityInstant()
@@ -150,7 +156,8 @@ public final class EvmNetwork implements Network {
   private EvmTarget target(DeployRequest request, Feedback feedback) throws IOException {
     StakeSelection stake = new StakeSelection(request.stake(), feedback);
     stake.validate();
-    // The command reports a file of another family once it knows the node's family.
+    // An existing file for another kind of chain is ignored here. The command reports it once it
+    // knows which kind of chain the node serves.
     boolean resumes =
         request
             .existing()

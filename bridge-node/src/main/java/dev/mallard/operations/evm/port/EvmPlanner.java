@@ -191,7 +191,10 @@ public record EvmPlanner(EvmDeployment deployment, WritableChain chain) implemen
       return new EvmDelivery(chain, delivery).plan();
     }
 
-    /** Version 1 contracts open no claims, so their logs show none. */
+    /**
+     * Returns the open claims to refunds after cancelled payouts, and the failed refunds that can
+     * be retried. Version 1 contracts open no claims, so their logs show none.
+     */
     @Override
     public List<Claimable> claims(ClaimStreams streams, Optional<TransferEntry> only)
         throws IOException {

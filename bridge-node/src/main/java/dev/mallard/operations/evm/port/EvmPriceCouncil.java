@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Reads and encodes a council's business about the price of one stream. */
+/**
+ * Reads a council's proposals for the message price of one stream, and encodes the calls that
+ * propose, approve and execute them.
+ */
 record EvmPriceCouncil(DeployedChain chain, BridgeAddress council, RsmId destination)
     implements PriceCouncil.Calls {
   /** Returns empty unless a council of the chain's validators administers the Outbox. */

@@ -45,7 +45,10 @@ import org.web3j.protocol.core.methods.response.Log;
 /** Reads the TokenBridge of an EVM chain. */
 record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tokens)
     implements TokenBridgePort {
-  /** The customary address without a key, for which a donor deposits to cover a shortfall. */
+  /**
+   * The customary burn address. A donor who covers a shortfall of the escrow deposits tokens with
+   * this recipient, so that the wrapped tokens are never redeemed.
+   */
   private static final BridgeAddress DEAD =
       BridgeAddress.fromHex("0x000000000000000000000000000000000000dead");
 
@@ -79,7 +82,10 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
     return Erc20Metadata.read(chain, token);
   }
 
-  /** ERC-20 has no standard way to show an issuer's powers. */
+  /**
+   * Checks that an address is an ERC-20 token, and reads its supply. It reports no powers of the
+   * issuer, because ERC-20 has no standard way to show them.
+   */
   @Override
   public TokenInspection inspect(BridgeAddress token) throws IOException {
     if (token.equals(BridgeAddress.ZERO)) {
@@ -142,7 +148,10 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
     return isOriginal ? Optional.of(token.address()) : wrapped;
   }
 
-  /** One registration serves all remote chains, and only a registered token can have escrow. */
+  /**
+   * Returns whether the token is registered for deposits. One registration serves all remote
+   * chains, and only a registered token can have tokens in escrow.
+   */
   @Override
   public boolean acceptsDeposits(BridgeAddress token, RsmId remote) throws IOException {
     return chain.read(chain.bridgeReader().isHome(token));
@@ -154,7 +163,8 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
   }
 
   /**
-   * A payout between the first two reads would look like a shortfall, so the debt is read again.
+   * Returns how much less of a token the TokenBridge holds than it owes. A payout between reading
+   * the debt and the balance would look like a shortfall, so the debt is then read again.
    */
   @Override
   public BigInteger shortfall(BridgeAddress token) throws IOException {
@@ -171,7 +181,8 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
   }
 
   private BigInteger owed(BridgeAddress token) throws IOException {
-    // These come first, so that a payout which is delayed meanwhile is not counted twice.
+    // The delayed payouts are read before the escrow, so that a payout which is delayed between the
+    // reads is not counted twice.
     BigInteger owed = new DelayedPayouts(chain).recentAmount(token);
     for (BigInteger remote : chain.connectedChains(chain.outboxReader())) {
       owed = owed.add(chain.read(chain.bridgeReader().escrowed(token, remote)));

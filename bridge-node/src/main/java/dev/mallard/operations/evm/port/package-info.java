@@ -1,4 +1,4 @@
-/** The EVM implementation of the family ports. */
+/** Implements the chain-independent interfaces of {@code operations.family} for EVM chains. */
 @NullMarked
 package dev.mallard.operations.evm.port;
 

@@ -25,20 +25,25 @@ public final class MessageGas {
   private static final int UNUSUAL_FACTOR = 2;
 
   /**
-   * A failure fills one slot on the destination, outside the message's gas limit. The second stands
-   * for the higher cost of the delivery's other writes.
+   * The storage slots whose cost a failed message adds on the destination. It fills one slot
+   * outside its gas limit, and a second is counted for the higher cost of the delivery's other
+   * writes.
    */
   private static final int FAILURE_SLOTS = 2;
 
   /**
-   * On the source, a response that its sender refuses fills one slot, and an epoch's first fee
-   * fills two. The fourth stands for the other writes.
+   * The storage slots whose cost a receipt adds on the source. A response that the sending contract
+   * fails to handle fills one slot, and an epoch's first fee fills two. A fourth is counted for the
+   * other writes.
    */
   private static final int RECEIPT_SLOTS = 4;
 
   private MessageGas() {}
 
-  /** Returns the needs of a chain with these costs. The contracts' figures assume Prague's. */
+  /**
+   * Returns the gas that messages and payouts need on a chain with these storage costs. The
+   * contracts' default figures assume the costs of the Prague fork.
+   */
   public static GasNeeds needs(StateGas costs) {
     long rise = Math.max(0, costs.slot() - StateGas.PRAGUE.slot());
     long accountRise = Math.max(0, costs.account() - StateGas.PRAGUE.account());
@@ -53,17 +58,20 @@ public final class MessageGas {
   }
 
   /**
-   * Returns what the more expensive of a first delayed payout and native tokens to a new account
-   * needs beyond the carrier's default. A first mint needs less than a first delayed payout.
+   * Returns the gas that a payout needs beyond the default of the contract that makes it. It covers
+   * the more expensive of two cases: the first delayed payout, and a payment of native tokens to a
+   * new account. A first mint needs less than a first delayed payout.
    */
   private static long extraArrivalGas(Carrier.Kind kind, long slotRise, long accountRise) {
     return switch (kind) {
-      // The first delayed payout fills five slots. The sixth stands for the higher cost of its
-      // other writes, for which the default has too little to spare.
+      // The first delayed payout fills five storage slots. A sixth is counted for the higher cost
+      // of its other writes, which the default gas does not cover.
       case TOKEN_BRIDGE -> Math.max(6 * slotRise, accountRise);
-      // The first delayed payout fills six slots. A reserve's first payout fills two.
+      // The first delayed payout fills six storage slots. A route's first payout of native tokens
+      // from its reserve fills two.
       case ROUTE -> Math.max(6 * slotRise, accountRise + 2 * slotRise);
-      // A pool delays nothing. Its first payout fills the slot of the daily total.
+      // A gas pool never delays a payout. Its first payout fills the storage slot of the daily
+      // total.
       case GAS_POOL -> accountRise + slotRise;
     };
   }
@@ -77,7 +85,10 @@ public final class MessageGas {
         table.stakes().stream().map(Stake::units).toList(), table.faultModel().u().units());
   }
 
-  /** Returns that number for a registry's future set, whose quorum is over 2/3 of the stake. */
+  /**
+   * Returns the most signatures that a certificate can need in a future validator set with these
+   * stakes, whose quorum is over 2/3 of the stake.
+   */
   public static long signersMax(List<BigInteger> stakes) {
     BigInteger total = stakes.stream().reduce(BigInteger.ZERO, BigInteger::add);
     return signersMax(stakes, total.subtract(BigInteger.ONE).divide(BigInteger.valueOf(3)));

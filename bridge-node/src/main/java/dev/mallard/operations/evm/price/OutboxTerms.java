@@ -60,7 +60,10 @@ public final class OutboxTerms {
     return version.major() > 2 || (version.major() == 2 && version.minor() > 0);
   }
 
-  /** Reads the terms of a stream, or returns empty if it has no price yet. */
+  /**
+   * Reads a stream's message price and the rules for changing it, or returns empty if it has no
+   * price yet.
+   */
   public static Optional<PriceTerms> read(PinnedChain pinned, RsmId destination)
       throws IOException {
     BigInteger to = BigInteger.valueOf(destination.value());

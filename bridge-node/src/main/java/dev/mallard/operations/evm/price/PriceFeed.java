@@ -14,7 +14,10 @@ import org.web3j.crypto.Hash;
 public final class PriceFeed {
   private static final int WORD_BYTES = 32;
 
-  /** The answer and its time follow the round's number, with the round's start between them. */
+  /**
+   * The position of the price among the words that {@code latestRoundData} returns. They begin with
+   * the round's id, the price, the round's start and the time of the update.
+   */
   private static final int ANSWER_WORD = 1;
 
   private static final int UPDATED_AT_WORD = 3;

@@ -109,7 +109,10 @@ public final class AcceptedHistory {
     return state;
   }
 
-  /** Returns every delivery, including those that a rewind has undone. */
+  /**
+   * Returns every delivery, including those that were undone when the Inbox was rewound after a
+   * forgery.
+   */
   List<Delivery> all() {
     return List.copyOf(all);
   }

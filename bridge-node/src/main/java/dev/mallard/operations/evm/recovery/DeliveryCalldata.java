@@ -15,9 +15,9 @@ import org.apache.tuweni.bytes.Bytes;
 
 /**
  * Decodes the call data of {@code Inbox.deliver} exactly as the Inbox does: offsets wrap around,
- * data past the end reads as zeros, and words are hashed without truncation to their types. A
- * forger may use any encoding that the Inbox accepts, so a strict ABI decoder would let the forger
- * block the recovery.
+ * data past the end reads as zeros, and words are hashed without truncation to their types.
+ * Validators who forge a delivery may use any encoding that the Inbox accepts, so a strict ABI
+ * decoder would let them block the recovery.
  */
 public final class DeliveryCalldata {
   private static final int WORD = 32;

@@ -73,8 +73,9 @@ public final class FalseCertificates {
   }
 
   /**
-   * Like {@link #read(Divergence)}, but the signers of the deliveries that watchers have refuted
-   * count as misbehaving too. They cannot be slashed if the source has sent those entries since.
+   * Like {@link #read(Divergence)}, but the signers of the deliveries that watchers have proven
+   * forged count as misbehaving too. They cannot be slashed if the source has since sent those same
+   * entries.
    */
   public static FalseCertificates read(Divergence divergence, List<StandingProof> proofs)
       throws IOException {
@@ -98,7 +99,10 @@ public final class FalseCertificates {
     return found;
   }
 
-  /** Returns false if a proof's delivery is missing from the chain, as it is after a reorg. */
+  /**
+   * Returns whether the signers are known for every delivery that a watcher has proven forged. They
+   * are not if such a delivery is missing from the chain, as it is after a reorg.
+   */
   public boolean hasSignersOfAllProofs() {
     return hasSignersOfAllProofs;
   }

@@ -16,7 +16,10 @@ import org.apache.tuweni.bytes.Bytes;
 
 /** Predicts which failure responses from one remote chain a TokenBridge would refund. */
 public record RefundRules(DeployedChain source, RsmId remote) {
-  /** The part of a transfer's payload that a refund needs. The contracts ignore the rest. */
+  /**
+   * The number of leading bytes of a transfer's payload that a refund needs. The contracts ignore
+   * the rest.
+   */
   private static final int REFUND_BYTES = 100;
 
   /** Returns the tokens that a response names, unless its payload can never be refunded. */

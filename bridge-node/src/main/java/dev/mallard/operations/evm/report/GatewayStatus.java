@@ -69,7 +69,10 @@ public record GatewayStatus(
       String reason,
       @JsonProperty("void") boolean isVoid) {}
 
-  /** Reads the gateways. The report fails unless every pair of chains is linked. */
+  /**
+   * Reads the gateways. The report fails unless the gateways of every pair of chains are registered
+   * with each other.
+   */
   public Report read(List<EvmDeployment> chains) throws IOException {
     List<Link> links = new ArrayList<>();
     for (int i = 0; i < chains.size(); i++) {
@@ -95,7 +98,10 @@ public record GatewayStatus(
     return Report.of(List.of(), new Document(isLinked, links, gateways), isLinked);
   }
 
-  /** Names the linked chains on which an outdated gateway's messages lack gas, now or soon. */
+  /**
+   * Returns a warning for each destination on which this gateway's messages get too little gas, now
+   * or after a scheduled fork. Only gateways from before release 0.6.0 have that problem.
+   */
   private static List<String> warnings(GatewayContract gateway, List<EvmDeployment> chains)
       throws IOException {
     List<String> warnings = new ArrayList<>();

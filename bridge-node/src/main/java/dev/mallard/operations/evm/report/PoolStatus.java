@@ -23,7 +23,8 @@ public final class PoolStatus {
   /**
    * The JSON document.
    *
-   * @param problems those of the listing, apart from each pool's own
+   * @param problems the problems with the pools' entries in the chain files; each pool's own
+   *     problems are in its report
    */
   record Document(boolean ok, List<PoolReport> pools, List<String> problems) {}
 

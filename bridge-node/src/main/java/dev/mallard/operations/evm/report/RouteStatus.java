@@ -26,7 +26,8 @@ public final class RouteStatus {
   /**
    * The JSON document.
    *
-   * @param problems those of listed addresses that are no route, or could not be read
+   * @param problems the errors for addresses in the chain files that are no route, or could not be
+   *     read
    */
   record Document(boolean ok, List<RouteReport> routes, List<String> problems) {}
 
@@ -41,7 +42,8 @@ public final class RouteStatus {
       throws IOException {
     List<RouteReport> reports = new ArrayList<>();
     for (LinkedRoute route : routes) {
-      // A replaced route stays listed for the history of its transfers.
+      // A route that a successor has replaced is skipped. It stays in the chain files only for the
+      // history of its transfers.
       if (routes.stream().noneMatch(route::isReplacedBy)) {
         reports.add(RouteReport.read(chains, route));
         lines(route, reports.getLast()).forEach(text);

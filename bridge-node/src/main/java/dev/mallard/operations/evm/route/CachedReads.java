@@ -11,7 +11,10 @@ import java.time.Duration;
 
 /** Caches one contract's reads for a few seconds if third parties trigger them. Thread-safe. */
 final class CachedReads {
-  /** The bound for a few reads for each of an Outbox's 31 chains. */
+  /**
+   * The cache's size, which allows a few reads for each of the 31 chains that an Outbox can
+   * connect.
+   */
   private static final int ENTRIES_MAX = 256;
 
   private final ContractViews chain;

@@ -38,7 +38,7 @@ import org.web3j.utils.Numeric;
 
 /** Reads a {@code GasPool}. Thread-safe. */
 public final class GasPoolContract implements GasPoolPort {
-  /** The gas of a purchase at Prague's costs. */
+  /** The usual gas of a purchase, at the gas costs of the Prague fork. */
   private static final long BUY_GAS = 250_000;
 
   private static final String ABOVE_REFUND_LIMIT =
@@ -159,7 +159,8 @@ public final class GasPoolContract implements GasPoolPort {
 
   /**
    * Returns the highest price that the pool could still refund today, if all purchases in flight
-   * failed too. For a pool of 0.5.0 it is a lower bound, which counts those of every destination.
+   * failed too. For a pool of release 0.5.0 it is a lower bound, because the purchases in flight to
+   * all destinations are counted.
    */
   public BigInteger refundRoom(RsmId destination) throws IOException {
     return isOf050()
@@ -215,7 +216,8 @@ public final class GasPoolContract implements GasPoolPort {
     /** See {@link GasPoolPort#requirePayout}. */
     void require(Optional<BridgeAddress> recipient, BigInteger amount) throws IOException {
       Address account = new Address(recipient.orElse(ArrivalSimulation.NEW_ACCOUNT).toHex());
-      // The payout ignores the buyer and the price, which follow the amount.
+      // The last two fields are the buyer and the price. The payout ignores them, so they are
+      // filled with placeholders.
       String payload =
           FunctionEncoder.encodeConstructor(
               List.of(account, new Uint256(amount), account, new Uint256(amount)));
@@ -236,8 +238,8 @@ public final class GasPoolContract implements GasPoolPort {
           throw new Refusal(shortage.cause(recipient.isPresent()) + "; " + shortage.remedy());
         }
         case Refused refused -> {
-          // The purchase waits until an expired validator set is replaced, and has a warning for
-          // it.
+          // An expired validator set is no reason to refuse: the purchase waits until the set is
+          // replaced, and the user gets a separate warning about it.
           if (!refused.error().equals("RemoteSetExpired")) {
             throw new Refusal("on " + destination.file().label() + ", " + refused.reason());
           }

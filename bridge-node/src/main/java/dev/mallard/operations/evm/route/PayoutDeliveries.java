@@ -63,7 +63,11 @@ record PayoutDeliveries(DeployedChain chain, PayoutReader route, RsmId remote) {
     return Collections.unmodifiableMap(found);
   }
 
-  /** A refund's log has the index of its transfer, and not that of the rejection. */
+  /**
+   * Returns the delivery that caused a delayed payout or refund. A refund's log has only the index
+   * of the refunded transfer, not that of the incoming entry that rejected it, so the whole range
+   * of entries in that transaction is returned.
+   */
   private Optional<Payout.Delivery> deliveryOf(Delayed delay, Instant time) throws IOException {
     long block = delay.block();
     long index = delay.index();

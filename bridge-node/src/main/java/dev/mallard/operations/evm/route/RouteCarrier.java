@@ -33,8 +33,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Quotes and prepares transfers over a route's contract. The route's own pause and the verdict of
- * its rate limit are left to the caller, which knows both of its contracts.
+ * Quotes and prepares transfers over a token route's contract. The caller knows the route's
+ * contracts on both chains, so it checks the route's own pause, and whether its rate limit allows
+ * the transfer.
  */
 public record RouteCarrier(RouteContract route, EvmTransferTerms terms) implements TokenCarrier {
   @Override
@@ -104,8 +105,8 @@ public record RouteCarrier(RouteContract route, EvmTransferTerms terms) implemen
   }
 
   /**
-   * Returns the obstacle to the payout. The token is asked first, because an arrival that must wait
-   * does not run its code.
+   * Returns the obstacle to the payout. The token is checked before the whole arrival is simulated,
+   * because an arrival whose payout is delayed does not run the token's code.
    */
   private Optional<Finding> payout(TransferRequest request, Outbound sent, BigInteger received)
       throws IOException {
@@ -138,14 +139,18 @@ public record RouteCarrier(RouteContract route, EvmTransferTerms terms) implemen
       case LacksGas(long needed) ->
           Optional.of(
               new GasShortage(route.chain(), carrier, gas, needed).warning(named.isPresent()));
-      // The route's limit and an expired validator set have their own warnings.
+      // Only a failed payment is reported here. The route's rate limit and an expired validator set
+      // have their own warnings.
       case Refused refused ->
           Optional.of(EvmRecipient.notAllowed(refused.reason()))
               .filter(_ -> refused.error().equals("PaymentFailed"));
     };
   }
 
-  /** The accounts are those of {@code TokenRoute._checkRecipient}. */
+  /**
+   * Returns whether the route refuses to pay this recipient. The list mirrors {@code
+   * TokenRoute._checkRecipient}.
+   */
   private boolean isForbidden(BridgeAddress recipient, RouteCustody custody) {
     ChainFile file = route.chain().file();
     return List.of(

@@ -75,7 +75,10 @@ public final class RouteContract implements RoutePort {
     return listed(chain, Access.COMMAND);
   }
 
-  /** For third parties, the routes' roles, links and limits may be a few seconds old. */
+  /**
+   * Returns the routes that a chain's file lists. For requests of third parties, their reads are
+   * cached, so their roles, connected chains and limits may be a few seconds old.
+   */
   public static List<RouteContract> listed(DeployedChain chain, Access access) {
     return chain.file().applications().routes().stream()
         .map(address -> new RouteContract(chain, address, access))
@@ -115,8 +118,9 @@ public final class RouteContract implements RoutePort {
   }
 
   /**
-   * Returns whether release 0.5.0 has deployed the contract. It then has no stages of links, no
-   * {@code cancelAll}, no {@code sendMax}, no record of refusals and no successor.
+   * Returns whether release 0.5.0 has deployed the contract. Such a contract has no {@link
+   * RouteLink.Stage}s, no {@code cancelAll}, no {@code sendMax} and no successor, and does not
+   * record when a payout was refused.
    */
   public boolean isOf050() throws IOException {
     return code()
@@ -160,7 +164,10 @@ public final class RouteContract implements RoutePort {
     return verified;
   }
 
-  /** A constructor can return the route's code with any immutable values. */
+  /**
+   * Decodes how the route holds its token from the code's immutables. Returns empty for an unknown
+   * mode, because a modified constructor can return the route's code with any immutable values.
+   */
   private static Optional<RouteCustody> custodyIn(DeployedCode code) {
     BigInteger mode = Numeric.toBigInt(code.encode("mode"));
     int decimals = Numeric.toBigInt(code.encode("decimals")).intValue() & 0xff;
@@ -198,7 +205,10 @@ public final class RouteContract implements RoutePort {
     return custody.mode() == RouteMode.RESERVE || hasOwnToken() ? supply() : intake.read().negate();
   }
 
-  /** Returns all that was paid into a reserve. Transfers do not change it. */
+  /**
+   * Returns the total of native tokens with which the contract was funded for its payouts: its
+   * balance plus the amount that it has put into circulation. Transfers do not change this total.
+   */
   public BigInteger funded() throws IOException {
     // Read at one block, because a transfer between the two reads would change their sum.
     PinnedChain pinned = PinnedChain.newest(chain.file(), chain.chain(), chain.version());
@@ -212,7 +222,8 @@ public final class RouteContract implements RoutePort {
         || successor().isPresent()) {
       return Optional.empty();
     }
-    // In this order, a release or a top-up between the reads cannot raise the total.
+    // The funded total is read first, then the balance, then the payouts. In this order, a release
+    // or a top-up between the reads cannot inflate the new total that is asked for.
     BigInteger funded = funded();
     BigInteger missing = balance().negate();
     for (Payout payout : waiting) {
@@ -225,7 +236,10 @@ public final class RouteContract implements RoutePort {
         : Optional.empty();
   }
 
-  /** Returns whether a payout still waits, and is not void. A route of 0.5.0 lists void ones. */
+  /**
+   * Returns whether a payout still waits, and was not voided by a rewind of the Inbox. A route of
+   * release 0.5.0 still lists voided payouts as waiting.
+   */
   private boolean canPay(Payout payout) throws IOException {
     Optional<Payout> held =
         payout.remote() > 0 ? held(new RsmId(payout.remote()), payout.id()) : Optional.empty();
@@ -301,7 +315,11 @@ public final class RouteContract implements RoutePort {
         .filter(cause -> !cause.equals(Hash32.ZERO));
   }
 
-  /** The event omits the refund address, but the record's key covers it. */
+  /**
+   * Returns the transfers that an account has sent with itself as the refund address. The event
+   * omits that address. The key of the contract's record includes it, so a transfer matches if a
+   * record exists under the key computed with this account.
+   */
   @Override
   public List<RouteTransfer> sentBy(BridgeAddress account, RsmId destination) throws IOException {
     List<RouteTransfer> transfers = new ArrayList<>();

@@ -17,7 +17,10 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Plans the transactions of a route's guardian and verifier, for its link with one chain. */
+/**
+ * Plans the transactions of a token route's guardian, which pauses, and of its verifier, which
+ * confirms payouts. They concern the route's transfers with one other chain.
+ */
 public final class RouteGuard {
 
   private final WritableChain chain;
@@ -32,7 +35,9 @@ public final class RouteGuard {
     this.remote = remote;
   }
 
-  /** Plans a pause of the link; no step if it is paused. */
+  /**
+   * Plans to pause the route's transfers to and from the remote chain; no step if they are paused.
+   */
   public Plan planPause() throws IOException {
     BigInteger other = BigInteger.valueOf(remote.value());
     Step.Check isPaused = () -> chain.read(new TokenRouteReader(route).isPaused(other));
@@ -42,7 +47,10 @@ public final class RouteGuard {
         isPaused);
   }
 
-  /** Plans the confirmation of those payouts that await it; no step if there is none. */
+  /**
+   * Plans the verifier's confirmation of those given payouts that still await it; no step if there
+   * is none.
+   */
   public Plan planConfirmation(List<Payout> genuine) throws IOException {
     List<Payout> open = unconfirmed(genuine);
     return plan(

@@ -28,7 +28,10 @@ public final class RouteIntake {
   /** The number of blocks whose logs are in memory at once. */
   public static final long WINDOW_BLOCKS = 10_000;
 
-  /** The effect of each event that changes the intake and is no payout. */
+  /**
+   * For each event other than a payout, the signed amount by which it changes the total that the
+   * contract has taken in.
+   */
   private static final Map<Hash32, Function<Log, BigInteger>> CHANGES =
       Map.of(
           TokenBridgeReader.TRANSFER_SENT.topic(),
@@ -56,7 +59,7 @@ public final class RouteIntake {
     return Hash32.fromHex(EventEncoder.encode(event));
   }
 
-  /** Returns the first topics of the logs that change the intake. */
+  /** Returns the topics of the events in which the contract takes in or pays out tokens. */
   public static List<Hash32> topics() {
     return Stream.concat(
             CHANGES.keySet().stream(),
@@ -64,7 +67,9 @@ public final class RouteIntake {
         .toList();
   }
 
-  /** Returns by how much some logs of a route change its intake. */
+  /**
+   * Returns the amount taken in minus the amount paid out, according to the given logs of a route.
+   */
   public static BigInteger of(List<Log> logs) throws IOException {
     BigInteger sum = BigInteger.ZERO;
     for (Log log : logs) {
@@ -81,7 +86,10 @@ public final class RouteIntake {
     return sum;
   }
 
-  /** Returns the intake at the newest block. A call after a failure goes on where that stopped. */
+  /**
+   * Returns the amount taken in minus the amount paid out, as of the newest block. After a failure,
+   * the next call resumes the scan of the logs.
+   */
   synchronized BigInteger read() throws IOException {
     EvmReader blocks = chain.chain().blocks();
     LogSearch search = blocks.logs(List.of(address), List.of(topics()));

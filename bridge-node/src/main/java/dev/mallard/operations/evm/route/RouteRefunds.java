@@ -31,11 +31,15 @@ public record RouteRefunds(WritableChain chain, BridgeAddress route) {
   /** The price may rise before the transaction is mined, and the route returns the excess. */
   private static final BigInteger FEE_MULTIPLIER = BigInteger.TWO;
 
-  /** The value of {@code RoutePayouts.REFUSAL_SECONDS}. */
+  /**
+   * How long a payout must have been refused before an account other than its recipient may cancel
+   * it. It equals {@code RoutePayouts.REFUSAL_SECONDS}.
+   */
   private static final Duration REFUSAL_WAIT = Duration.ofDays(7);
 
   /**
-   * Plans a transfer's rejection.
+   * Plans to record on the destination that a transfer will never be paid, so that the source
+   * refunds it.
    *
    * @throws Refusal if the wallet's account is a contract
    */
@@ -67,13 +71,17 @@ public record RouteRefunds(WritableChain chain, BridgeAddress route) {
                     + transfer.refundTo().toHex())
                 + (", for a message fee of " + chain.currency().exact(fee)),
 
-            // The payout may have been released since its stage was read.
+            // The step is skipped if the payout has been released since the transfer's state was
+            // read.
             () -> contract.progress(transfer).state() == RouteTransfer.State.PAID,
             payer.transaction(call, value));
     return new Plan(payer, value, List.of(step));
   }
 
-  /** Returns empty unless a payout is due and refused, and the wallet's account may end it. */
+  /**
+   * Plans to cancel a payout that is due but whose payment reverts. Returns empty for any other
+   * payout, or if the wallet's account may not cancel it.
+   */
   public Optional<RefusedPayout> cancelRefused(Payout payout) throws IOException {
     RouteContract contract = new RouteContract(chain, route);
     Wallet payer = chain.wallet();
@@ -82,7 +90,8 @@ public record RouteRefunds(WritableChain chain, BridgeAddress route) {
     }
     boolean isRecipient = isSame(payer.address(), payout.owner());
     var call = EncodedCall.toRoute(route, wrapper -> wrapper.releaseOrCancel(payout.key()));
-    // The call of this account reverts only if the payout is not due, or is a refund.
+    // The call is simulated from an account for which it reverts only if the payout is not due, or
+    // is a refund.
     String probe = contract.isOf050() ? payer.address() : payout.owner();
     if ((!isRecipient && chain.chain().hasCode(payer.address()))
         || chain.chain().revertReason(probe, route.toHex(), call.data()).isPresent()) {
@@ -117,8 +126,9 @@ public record RouteRefunds(WritableChain chain, BridgeAddress route) {
   }
 
   /**
-   * Returns zero if the refusal must be recorded first. A route of 0.5.0 has no such record, so the
-   * wait counts from when the payout last became due.
+   * Returns the time from which any account may cancel a payout whose payment reverts, or zero if
+   * that refusal must be recorded first. A route of release 0.5.0 has no such record, so the wait
+   * counts from when the payout last became due.
    */
   private BigInteger cancellableAt(RouteContract contract, Payout payout) throws IOException {
     if (!contract.isOf050()) {

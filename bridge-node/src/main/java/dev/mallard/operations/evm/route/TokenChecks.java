@@ -24,9 +24,10 @@ import org.web3j.crypto.Hash;
 import org.web3j.utils.Numeric;
 
 /**
- * Finds out whether a route's token, or its reserve, would refuse a transfer on one chain. A
- * simulation covers any token. The views of xERC20 and of Circle's FiatToken explain a refusal, and
- * stand in for a simulation that would need the sender's approval.
+ * Finds out whether a transfer over a token route would fail on one chain, because of the token or
+ * because the route holds too little. A simulation covers any token. The views of xERC20 and of
+ * Circle's FiatToken explain a refusal, and stand in for a simulation that would need the sender's
+ * approval.
  */
 record TokenChecks(RouteContract route, RouteCustody custody) {
   static final int AMOUNT_BITS = 128;
@@ -48,7 +49,7 @@ record TokenChecks(RouteContract route, RouteCustody custody) {
     if (obstacle.isPresent()) {
       return List.of(obstacle.get());
     }
-    // A route that holds the tokens can pay them back.
+    // A refund needs no check if the route holds the tokens, because it can always pay them back.
     return custody.isNative() || custody.mode() == RouteMode.LOCK
         ? List.of()
         : paying(sender, amount).stream()
@@ -68,7 +69,8 @@ record TokenChecks(RouteContract route, RouteCustody custody) {
       return Optional.of(tooLarge());
     }
     BridgeAddress to = account.orElse(ArrivalSimulation.NEW_ACCOUNT);
-    // The route may call this function on itself, and it pays as an arrival does.
+    // payRefund is simulated because the route may call it on itself, and it pays in the same way
+    // as an arriving transfer.
     String data =
         EncodedCall.toRoute(
                 route.address(),
@@ -99,7 +101,8 @@ record TokenChecks(RouteContract route, RouteCustody custody) {
     if (isBelow(funds.balance(), amount) || lacksApproval) {
       return Optional.empty();
     }
-    // A transfer by the sender needs no approval, and passes the same checks of the token.
+    // The route's transferFrom would need an approval. A direct transfer by the sender needs none,
+    // and passes the same checks of the token, so it is simulated instead.
     boolean isPulled = custody.mode() == RouteMode.LOCK || custody.mode() == RouteMode.FIAT_TOKEN;
     BridgeAddress caller = isPulled ? sender : route.address();
     String function =
@@ -196,7 +199,10 @@ record TokenChecks(RouteContract route, RouteCustody custody) {
         : Optional.empty();
   }
 
-  /** Looks for FiatToken's pause and blocklist, which a locked token may have too. */
+  /**
+   * Reports if the token is paused, or has blocklisted the account or the route. It uses the views
+   * of Circle's FiatToken, which a token that the route locks may have too.
+   */
   private Optional<Finding> block(BridgeAddress account, QuoteCode code) throws IOException {
     if (isPaused()) {
       return Optional.of(paused());

@@ -45,9 +45,10 @@ import java.util.stream.Collectors;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * Reads the facts of one stream's recovery from both chains, including all of the stream's logs.
+ * Reads from both chains the facts needed to recover one stream from a forgery, including all of
+ * the stream's logs.
  *
- * @param proofs the watchers' standing proofs about the stream
+ * @param proofs the watchers' unresolved proofs of forgery in the stream
  */
 public record FactsReader(
     Chains chains, OpenedChain from, OpenedChain to, List<StandingProof> proofs) {
@@ -55,8 +56,9 @@ public record FactsReader(
   private static final Duration CLOCK_MARGIN = Duration.ofHours(1);
 
   /**
-   * Reads the facts. Forgers can act meanwhile, so the order matters: the expiry and the update to
-   * deliver come first, and the history then covers all payouts and refunds before them.
+   * Reads the facts. The validators who forged messages can act meanwhile, so the order matters.
+   * The validator set's expiry and the undelivered set update are read first, so that the history,
+   * read afterwards, covers all payouts and refunds up to that point.
    */
   public RecoveryFacts read() throws IOException {
     DeployedChain source = from.chain();
@@ -97,7 +99,10 @@ public record FactsReader(
             mayResume && hasOwnRefunds()));
   }
 
-  /** Returns the checks of the destination's administrative calls, which know of the proofs. */
+  /**
+   * Returns the checks of the destination's administrative calls, which take the watchers' proofs
+   * of forgery into account.
+   */
   AdminCalls calls() {
     return new AdminCalls(to.chain(), chains, _ -> from.file(), _ -> {})
         .withProofs(_ -> proofs, /* acceptsUnchecked= */ false);
@@ -162,8 +167,9 @@ public record FactsReader(
   }
 
   /**
-   * Returns the reverse stream's last entry in the block of the destination's newest validator set,
-   * unless the source has received that set. A bundle ends there.
+   * Returns the index up to which the reverse stream must be delivered for the source to get the
+   * destination's newest validator set; empty if the source has that set. It is the last entry in
+   * the block in which the set's epoch began, because a bundle ends there.
    */
   private OptionalLong waitingUpdate() throws IOException {
     DeployedChain sender = to.chain();
@@ -194,7 +200,8 @@ public record FactsReader(
     if (!from.chain().receivesFrom(to.chain())) {
       return false;
     }
-    // Refunds in flight cannot arrive, because the source's validator set has expired.
+    // Only the delayed refunds count. Those in flight cannot arrive, because the source's validator
+    // set has expired.
     return !ProvokedRefunds.find(Divergence.read(to.chain(), from.chain())).waiting().isEmpty();
   }
 

@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Verifies a council's proposals of the source's validator set. A full check reads the stream's
- * history, and any validator can propose, so it runs once for each call with the right anchor.
+ * Verifies a council's proposals to replace the source's validator set. A full check reads the
+ * stream's history, and any validator can propose. It therefore runs only once for each distinct
+ * call, and only if the call's arguments match the Inbox's last genuine delivery.
  */
 final class SetProposals {
   private final AdminCalls calls;
@@ -25,7 +26,7 @@ final class SetProposals {
 
   boolean isGenuine(CouncilClient council, CouncilClient.Pending proposal) {
     List<String> arguments = proposal.invocation().arguments();
-    // A renewal has only the first of the anchor's arguments, which is the chain.
+    // Inbox.renewTable has only the first of the arguments of Inbox.reanchor, which is the chain.
     return arguments.equals(anchor.subList(0, arguments.size()))
         && verdicts.computeIfAbsent(proposal.invocation(), _ -> passes(council, proposal.id()));
   }

@@ -39,25 +39,28 @@ public final class SideReader {
           "renewTable");
 
   /**
-   * The choice among equal proposals changes only at multiples of this time. Otherwise one
-   * validator could split the votes, with proposals that run out of time one after another.
+   * The choice among equal proposals changes only at multiples of this period. Otherwise one
+   * validator could split the votes, by making equal proposals that expire one after another.
    */
   private static final Duration VOTING_PERIOD = Duration.ofDays(7);
 
-  /** How long a proposal must stay open after its delay. */
+  /** How long a proposal must remain executable after its timelock has passed. */
   private static final Duration EXECUTION_TIME = Duration.ofDays(1);
 
   private SideReader() {}
 
-  /** Reads a side without the proposals of a validator set, which need the other chain. */
+  /**
+   * Reads a chain's pauses and council. It omits the proposals that carry a validator set, because
+   * verifying them needs the other chain.
+   */
   public static RecoverySide read(DeployedChain chain, RsmId remote) throws IOException {
     return read(chain, remote, Optional.empty());
   }
 
   /**
-   * Reads a side.
+   * Reads a chain's pauses and council.
    *
-   * @param sets verifies the proposals of a validator set
+   * @param sets verifies the proposals that carry a validator set; without it, they are omitted
    */
   static RecoverySide read(DeployedChain chain, RsmId remote, Optional<SetProposals> sets)
       throws IOException {
@@ -110,7 +113,7 @@ public final class SideReader {
       }
       CouncilClient.Proposal read = council.proposal(one.id());
       boolean hasQuorum = read.approved().stake().compareTo(read.quorum().stake()) >= 0;
-      // A new epoch can give a proposal its quorum, but only a vote starts its delay.
+      // A new epoch's stakes can give a proposal its quorum, but only a vote starts its timelock.
       boolean isUsable =
           hasQuorum
               ? read.readyAt()
@@ -130,7 +133,11 @@ public final class SideReader {
     return List.copyOf(chosen.values());
   }
 
-  /** Leaves out what a replacement reads from the chains, whose epoch may end during the vote. */
+  /**
+   * Returns a call's name and arguments, by which equal proposals are recognized. A call that
+   * carries a validator set keeps only its chain argument: the rest is read from the chains, and
+   * may change during the vote when an epoch ends.
+   */
   private static List<String> words(CouncilCall.Invocation invocation) {
     List<String> arguments = invocation.arguments();
     return Stream.concat(

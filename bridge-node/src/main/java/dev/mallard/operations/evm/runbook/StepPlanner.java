@@ -46,7 +46,8 @@ public record StepPlanner(WritableChain chain) {
 
   /**
    * Plans the step that prolongs a running pause, if it is due and the account is the
-   * administrator. It takes no part in a council, whose proposals one false RPC could mix up.
+   * administrator. It never proposes or votes in a council, because a single faulty RPC could make
+   * it confuse the proposals.
    */
   public Plan planOwnProlongation(RsmId remote) throws IOException {
     if (chain.read(chain.bridgeReader().admin()).equals(wallet().account())) {
@@ -77,7 +78,10 @@ public record StepPlanner(WritableChain chain) {
     };
   }
 
-  /** Refuses to resume unless a second, independent listing of the payouts agrees. */
+  /**
+   * Refuses to resume payouts unless a second, independent listing of the payouts confirms that the
+   * forgery is contained.
+   */
   private static Optional<Plan> requireContained(Optional<Plan> resumption, FactsReader stream)
       throws IOException {
     if (resumption.isPresent()) {
@@ -118,8 +122,8 @@ public record StepPlanner(WritableChain chain) {
     if (holder.equalsIgnoreCase(wallet().address())) {
       return Optional.of(planOwnCall(step, encoder));
     }
-    // The chain has shown that the step is open. An equal proposal of an earlier run must not
-    // count.
+    // The chain shows that the step is still to be done, so an earlier run's record of the same
+    // proposal must not make it look done.
     wallet().history().forget("propose ");
     Optional<CouncilClient> council = CouncilClient.at(chain, holder);
     if (council.isEmpty()) {
@@ -130,7 +134,8 @@ public record StepPlanner(WritableChain chain) {
           ? Optional.of(council.get().planExecution(wallet(), step.proposal().get().id()))
           : Optional.empty();
     }
-    // A validator also approves during the delay, so that no other can restart that by withdrawing.
+    // A validator approves even if the timelock is already running, so that another validator
+    // cannot restart the timelock by withdrawing its approval.
     if (!council.get().isValidator(wallet())) {
       return Optional.empty();
     }
@@ -145,7 +150,8 @@ public record StepPlanner(WritableChain chain) {
 
   /** Plans the call of a step whose role the account itself has. */
   private Plan planOwnCall(RecoveryStep step, Encoder encoder) throws IOException {
-    // The chain has shown that the step is open. An equal call of an earlier run must not count.
+    // The chain shows that the step is still to be done, so an earlier run's record of the same
+    // call must not make it look done.
     wallet().history().forget("call ");
     if (step.action().actor() == Actor.GUARDIAN) {
       return planSwitch(step);
@@ -187,7 +193,8 @@ public record StepPlanner(WritableChain chain) {
     MessageId last =
         new MessageId(new StreamId(step.remote(), step.chain()), step.lastEntry().orElseThrow());
     Plan plan = new EvmDelivery(chain, new SelfDelivery(last, nodes)).plan();
-    // The pause can end while the plan waits for its confirmation.
+    // The pause is checked again, because it can end while the plan waits for the user's
+    // confirmation. The delivery could then pay refunds for forged transfers.
     return plan.after(() -> {
       if (!Runbook.holdsRefunds(SideReader.read(chain, step.remote()))
           && ProvokedRefunds.find(divergence(stream)).inFlight().stream()

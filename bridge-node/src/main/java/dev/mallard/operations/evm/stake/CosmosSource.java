@@ -35,7 +35,8 @@ public record CosmosSource(ChainClient chain) implements Source {
 
   /**
    * Matches the message with which cosmos/evm reports a call that ran and failed without a revert.
-   * A failed query has another gRPC code, which may wrap this one, or names a timeout.
+   * It does not match a failure of the query itself, whose message starts with another gRPC code
+   * (possibly wrapping this one) or names a timeout.
    */
   private static final Pattern PRECOMPILE_ERROR =
       Pattern.compile("(?i)^rpc error: code = Internal desc = (?!.*(timed? ?out|deadline))");

@@ -20,15 +20,18 @@ public final class CoverageReader {
   private static final BigInteger HEARTBEAT_SECONDS =
       BigInteger.valueOf(Duration.ofDays(1).toSeconds());
 
-  /** The members' stake may exceed the total by one part in this many. */
+  /**
+   * The validators' summed stake may exceed the chain's reported total by 1/20 before the figures
+   * count as wrong.
+   */
   private static final BigInteger EXCESS_PARTS = BigInteger.valueOf(20);
 
   private CoverageReader() {}
 
   /**
-   * Returns the coverage of the current validator set's members whose nodes have sent a heartbeat
-   * in the last day. It is unknown while a QBFT adapter reports a stale list. It makes up to three
-   * calls for each member.
+   * Returns the share of the chain's stake that belongs to current bridge validators whose nodes
+   * have sent a heartbeat in the last day. It is unknown while a QBFT adapter reports a stale list.
+   * It makes up to three calls for each validator.
    */
   public static StakeCoverage ofRunningNodes(DeployedChain deployment) throws IOException {
     StakeRegistryReader registry = deployment.registryReader();
@@ -83,7 +86,10 @@ public final class CoverageReader {
         && source.discrepancy(module.address()).isPresent();
   }
 
-  /** Returns the coverage that the given bridge keys have once all their nodes run. */
+  /**
+   * Returns the share of the chain's stake that the given bridge keys cover once all their nodes
+   * run.
+   */
   public static StakeCoverage ofKeys(DeployedChain deployment, List<BridgeAddress> keys)
       throws IOException {
     return of(StakeModule.of(deployment, deployment.registryReader()), deployment, keys);

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A stake module that someone else has written and deployed.
+ * A stake module that a third party has written and deployed.
  *
  * @param sampleValidators operators that the user says have stake in it
  */

@@ -19,9 +19,10 @@ import org.web3j.abi.datatypes.Address;
 /** The validator contract of a QBFT chain. */
 public record QbftContractSource(ChainClient chain, BridgeAddress contract) implements Source {
   /**
-   * Returns the contract that the chain node's configuration names. Besu names the one of its
-   * genesis block even after a transition, so the result is empty if its consensus lists other
-   * validators. If the consensus cannot be asked, {@link #caveat} warns.
+   * Returns the validator contract that the chain node's configuration names. Besu keeps naming the
+   * contract of its genesis block after the chain has switched to another, so the result is empty
+   * if Besu's consensus lists other validators. If the consensus cannot be asked, {@link #caveat}
+   * warns.
    */
   static Optional<Source> detect(ChainClient chain) throws IOException {
     Optional<BridgeAddress> configured = chain.node().qbftValidatorContract();
@@ -59,7 +60,8 @@ public record QbftContractSource(ChainClient chain, BridgeAddress contract) impl
     if (listed.isEmpty()) {
       return chain.node().isBesu() ? Comparison.UNAVAILABLE : Comparison.NOT_BESU;
     }
-    // A new block may have changed the list between the requests.
+    // The contract's list is read again, because a new block may have changed it between the
+    // requests.
     return listed.get().equals(before) || listed.get().equals(Set.copyOf(validators()))
         ? Comparison.EQUAL
         : Comparison.DIFFERENT;

@@ -79,7 +79,8 @@ record QbftHeaderSource(ChainClient chain) implements Source {
           return payer.transaction(submission(module));
         };
     Step.Cost cost = () -> payer.transaction(submission(module)).cost().estimate();
-    // A list that cannot be proved yet must not block the command, which may not depend on it.
+    // No step is planned while the new list cannot be proved from block headers. The command may
+    // not depend on that list, so it must not be blocked.
     return isCurrent.holds() || chain.node().qbftProof(recorded(module).size()).isEmpty()
         ? List.of()
         : List.of(

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Optional;
 import org.web3j.abi.datatypes.Address;
 
-/** Sonic's staking contract, the SFC. A validator is named by the account of its self-stake. */
+/**
+ * Sonic's staking contract, the SFC. A validator is identified by the account that holds its
+ * self-stake.
+ */
 record SonicSource(ChainClient chain) implements Source {
   private static final BridgeAddress SFC = BridgeAddress.fromHex("0xfc00face" + "0".repeat(32));
 

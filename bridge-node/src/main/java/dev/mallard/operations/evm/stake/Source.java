@@ -81,7 +81,10 @@ public interface Source {
     return Optional.empty();
   }
 
-  /** Returns the steps that bring the deployed stake module up to date, if it keeps a copy. */
+  /**
+   * Returns the steps that update the deployed stake module, if it stores a copy of the chain's
+   * validator list.
+   */
   default List<Step> planRefresh(BridgeAddress module, Wallet payer) throws IOException {
     return List.of();
   }

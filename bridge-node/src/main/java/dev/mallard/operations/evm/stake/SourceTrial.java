@@ -21,11 +21,12 @@ import org.web3j.abi.datatypes.Function;
 import org.web3j.utils.Numeric;
 
 /**
- * Tests a source before a StakeRegistry is permanently bound to it. It runs the real adapter's code
- * in a simulated call, with slightly less gas than the registry would give it.
+ * Tests a {@link Source} of validator weights before a StakeRegistry is permanently bound to it. It
+ * runs the real adapter's code in a simulated call, with slightly less gas than the registry would
+ * give it.
  */
 public final class SourceTrial {
-  /** An address whose key nobody has, so that it cannot be a validator. */
+  /** An address with no known private key, so that it cannot be a validator. */
   private static final BridgeAddress NON_VALIDATOR =
       BridgeAddress.of(TypedData.hash("Mallard: not a validator").toBytes(), 0);
 
@@ -130,7 +131,8 @@ public final class SourceTrial {
   /** Returns the weight of all validators, or empty if the source does not report it. */
   private static Optional<BigInteger> totalWeight(Source source, BridgeAddress registry)
       throws IOException {
-    // The Cosmos adapter has no totalStake(), and a custom one is already deployed.
+    // These two sources are asked directly, without simulating an adapter's deployment: the Cosmos
+    // adapter has no totalStake(), and a custom adapter is already deployed.
     if (source instanceof CosmosSource || source instanceof CustomSource) {
       return source.totalStake(moduleOf(source));
     }

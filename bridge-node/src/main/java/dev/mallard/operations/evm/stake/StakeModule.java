@@ -42,7 +42,8 @@ public record StakeModule(BridgeAddress address, Source source) {
     }
     ContractViews views = ContractViews.latest(chain);
     StakeAdapterReader adapter = new StakeAdapterReader(module);
-    // An adapter that serves another registry would tombstone and limit keys there, not here.
+    // An adapter counts as known only if it serves this registry. Otherwise its validators' keys
+    // would be tombstoned (banned) and limited in the other registry, not in this one.
     View<BridgeAddress> served = adapter.registry();
     if (isRuntimeOf(code, "SonicStake") && views.read(served).equals(registry)) {
       return new SonicSource(chain);
@@ -84,8 +85,9 @@ public record StakeModule(BridgeAddress address, Source source) {
   }
 
   /**
-   * Returns whether validators act through accounts that they authorize owners to control. This
-   * asks the contract, because a custom adapter can inherit those accounts too.
+   * Returns whether each validator acts through an account contract in the module, which the
+   * validator authorizes an owner to control. This asks the contract, because a custom adapter can
+   * inherit those accounts too.
    */
   public boolean hasValidatorAccounts() throws IOException {
     return tryRead(source.chain(), new StakingReader(address).number("accountOf", Address.DEFAULT))
@@ -101,7 +103,9 @@ public record StakeModule(BridgeAddress address, Source source) {
         .flatMap(stake -> stake);
   }
 
-  /** Returns the steps that bring the module up to date, if it keeps a copy of its source. */
+  /**
+   * Returns the steps that update the module, if it stores a copy of the chain's validator list.
+   */
   public List<Step> planRefresh(Wallet payer) throws IOException {
     return source.planRefresh(address, payer);
   }

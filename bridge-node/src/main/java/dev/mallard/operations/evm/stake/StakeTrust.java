@@ -2,7 +2,10 @@ package dev.mallard.operations.evm.stake;
 
 import java.io.IOException;
 
-/** Words what holders trust when a source other than bonds gives the validators their weight. */
+/**
+ * Describes whom token holders must trust when the validators' weights come from a source other
+ * than bonds.
+ */
 public final class StakeTrust {
   private StakeTrust() {}
 

@@ -21,8 +21,9 @@ import org.web3j.protocol.core.methods.response.EthEstimateGas;
  *
  * <p>The simulation is an {@code eth_call} from the Inbox's address, which every client supports.
  * Unlike the Inbox's own call it pays intrinsic gas, so it gets that much more. Its gas always
- * stays far below 2^24, above which a reservoir would hide a shortage. It never relies on {@code
- * eth_estimateGas} for the entry, because Besu ignores the gas bound there.
+ * stays far below 2^24, because inner calls can spend gas above that on new state, which would hide
+ * a shortage. It never relies on {@code eth_estimateGas} for the entry, because Besu ignores the
+ * gas bound there.
  *
  * @param sender the entry's sender on the source chain
  * @param contract the entry's recipient
@@ -36,8 +37,8 @@ public record ArrivalSimulation(
     BridgeAddress contract,
     boolean readsRemoteSet) {
   /**
-   * Stands for an account that a request does not name. It is random, because a payment to a known
-   * address would make every later payout to it cheaper than one to a new account.
+   * The stand-in recipient for a request that names none. It is random: a known address could be
+   * given funds, and would then be cheaper to pay than a new account.
    */
   public static final BridgeAddress NEW_ACCOUNT =
       BridgeAddress.of(Bytes.random(BridgeAddress.ADDRESS_BYTES).toArray());
@@ -45,10 +46,15 @@ public record ArrivalSimulation(
   /** The most gas that the Outbox lets an entry have. */
   public static final long ENTRY_GAS_MAX = 2_000_000;
 
-  /** No stream reaches this index, so no contract has a record of the entry. */
+  /**
+   * The simulated entry's index. No stream reaches it, so no contract has a record of the entry.
+   */
   private static final BigInteger INDEX = BigInteger.valueOf(Long.MAX_VALUE);
 
-  /** A delayed payout stores the entry's hash, which would be cheaper if it were zero. */
+  /**
+   * The simulated entry's hash. It is not zero, because a delayed payout stores it, and storing
+   * zero would be cheaper than in a real delivery.
+   */
   private static final Bytes ENTRY_HASH = Bytes.repeat((byte) 1, 32);
 
   /** This many bisections find the needed gas to within 7 %. */
@@ -114,12 +120,13 @@ public record ArrivalSimulation(
    * Simulates an entry. It takes one request if the entry has gas to spare, two if it reverts, and
    * at most ten.
    *
-   * @param settableMax the most gas that the entry's sender can be set to give. The reported need
-   *     is above it only if the real need is.
+   * @param settableMax the highest gas limit that the sending contract can be configured to give.
+   *     The reported need exceeds it only if the real need does
    */
   public Result run(Bytes payload, long gas, long settableMax) throws IOException {
     Bytes data = calldata(payload);
-    // Without the base cost, the call has less than the entry's gas on every chain.
+    // This limit omits the transaction's base cost, so on every chain the call runs with less than
+    // the entry's gas. If it succeeds, the entry does too.
     long lowerBound = gas + Intrinsic.calldata(data);
     if (lowerBound >= Intrinsic.floorMax(data) && call(data, lowerBound).isEmpty()) {
       return new Succeeds();
@@ -162,8 +169,9 @@ public record ArrivalSimulation(
   }
 
   /**
-   * A node refuses a call below the calldata floor. An entry with several kilobytes of data and
-   * little gas is therefore simulated with more than it gets.
+   * Returns whether the entry succeeds with the given gas. A node refuses a call whose gas is below
+   * the minimum for its calldata, so an entry with several kilobytes of data and little gas is
+   * simulated with more than it really gets.
    */
   private boolean fits(Bytes data, long gas, Intrinsic intrinsic) throws IOException {
     long limit =
@@ -174,7 +182,10 @@ public record ArrivalSimulation(
     return call(data, Math.max(limit, intrinsic.floor(data))).isEmpty();
   }
 
-  /** A rollup's estimate includes its fee for data, which {@code eth_call} does not charge. */
+  /**
+   * Measures a transaction's base cost by estimating an empty one. The result is capped at 21,000,
+   * because a rollup's estimate includes its fee for data, which {@code eth_call} does not charge.
+   */
   private Intrinsic measureIntrinsic() throws IOException {
     Transaction empty =
         new Transaction(

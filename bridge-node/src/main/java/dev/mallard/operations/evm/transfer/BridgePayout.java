@@ -41,13 +41,15 @@ record BridgePayout(
 
   /** Returns the obstacles to the payout. */
   List<Finding> check() throws IOException {
-    // Only an EVM source knows the token's address here, and refuses this recipient itself.
+    // An EVM source itself refuses the token's contract as the recipient. Other sources do not know
+    // the token's address on this chain, so the check is made here.
     if (!isFromEvm() && recipient().equals(token)) {
       return List.of(
           EvmRecipient.notAllowed(
               "the recipient is the token's own contract, where tokens would be lost"));
     }
-    // A client can ask for the fee with an amount of zero, which no source sends.
+    // A client can ask for the fee with an amount of zero. No source sends that, so at least one
+    // unit is simulated.
     BigInteger amount = sent.originUnits().max(BigInteger.ONE);
     if (!isFromEvm() && isOrigin()) {
       if (escrow().compareTo(sent.originUnits()) < 0) {
@@ -67,7 +69,9 @@ record BridgePayout(
         return List.of(); // The pause and the limit have their own warnings.
       }
       Optional<Refused> plain = refusal(amount, recipient());
-      // A token's contract may be called, although it may not be paid without a call.
+      // If the plain payout succeeds, the call is what fails. The same holds if the plain payout is
+      // refused only for its recipient: a token's contract may receive a transfer with a call, but
+      // not one without.
       if (plain.isEmpty() || plain.get().error().equals(RECIPIENT_NOT_ALLOWED)) {
         return List.of(
             plain.equals(Optional.of(refused))
@@ -82,8 +86,9 @@ record BridgePayout(
   }
 
   /**
-   * Between EVM chains, a recovery can restore the escrow before the transfer arrives. The payout
-   * is therefore checked with the amount that the escrow has now.
+   * Returns the findings for a transfer that exceeds the escrow. Between EVM chains, a recovery can
+   * restore the escrow before the transfer arrives, so this is only a warning. The payout is
+   * checked for other obstacles with the amount that the escrow has now.
    */
   private List<Finding> aboveEscrow() throws IOException {
     BigInteger escrow = escrow();
@@ -111,7 +116,11 @@ record BridgePayout(
     };
   }
 
-  /** A payout that waits runs none of the token's code, but the smallest amount usually does. */
+  /**
+   * Checks whether the token would refuse a delayed payout at its release. Simulating a delayed
+   * payout runs none of the token's code, so this simulates one unit, which is usually paid at
+   * once.
+   */
   private Optional<Finding> refusalAfterWait() throws IOException {
     if (!waits || !isOrigin() || token.equals(BridgeAddress.ZERO) || isCalled) {
       return Optional.empty();
@@ -193,8 +202,9 @@ record BridgePayout(
   }
 
   /**
-   * Returns the end of the payload that makes it a call. It is empty if the request does not give
-   * the whole call, because a recipient may refuse any stand-in.
+   * Returns the last part of the payload, the sender and the data, which makes the transfer call
+   * its recipient. It is empty if the request lacks any part of the call, because a recipient may
+   * refuse made-up values.
    */
   private Bytes call() {
     return request.isCall()

@@ -48,11 +48,14 @@ public final class DelayedPayouts {
   /**
    * The most gas that releasing a payout may need, unless the user asks for that payout by its
    * number. A release can run the recipient's code at the user's expense, so the cost must be
-   * bounded. The figure is for Prague's costs.
+   * bounded. The figure assumes the gas costs of the Prague fork.
    */
   private static final long UNSELECTED_GAS_MAX = 1_000_000;
 
-  /** How many payouts are read without logs. Each takes a request, and any sender can add one. */
+  /**
+   * The most payouts that are read by their ids instead of from logs. Each takes a request, and any
+   * sender can add a payout.
+   */
   private static final int RECENT_MAX = 32;
 
   private final DeployedChain deployment;
@@ -98,7 +101,10 @@ public final class DelayedPayouts {
     return sum;
   }
 
-  /** Only a route has an event of its own for a delayed refund. */
+  /**
+   * Returns the events to search for. A token route has a separate event for a delayed refund; the
+   * TokenBridge uses one event for payouts and refunds.
+   */
   private List<Kind> kindsOf(Payout.Selection selection) {
     if (!reader.isRoute()) {
       return List.of(Kind.DELAYED);
@@ -140,8 +146,9 @@ public final class DelayedPayouts {
   }
 
   /**
-   * Returns empty for the TokenBridge, whose payouts are named by their ids, and for a chain whose
-   * id is too large for Mallard's nodes.
+   * Returns the ID of the transfer behind a route's delayed payout or refund. Returns empty for the
+   * TokenBridge, whose payouts are named by their own ids, and for a chain whose id is too large
+   * for Mallard's nodes.
    */
   private Optional<MessageId> transferOf(Delayed delayed) {
     return Optional.of(delayed.remote())

@@ -65,8 +65,10 @@ record EvmInbound(
   }
 
   /**
-   * Mirrors {@code TokenBridge._isCalled}: without data, gas for an EOA is meant for an original
-   * token that is expensive to move. An unnamed recipient may be a contract.
+   * Returns whether the TokenBridge would call the recipient, as {@code TokenBridge._isCalled}
+   * decides. Extra gas without data does not call an EOA that gets an original ERC-20 token: it is
+   * meant for a token that is expensive to move. If the request names no recipient, it may be a
+   * contract.
    */
   private boolean isCalled(TransferRequest request, Outbound sent) throws IOException {
     return request.isCall()

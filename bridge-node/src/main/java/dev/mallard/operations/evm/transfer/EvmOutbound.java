@@ -53,7 +53,8 @@ public record EvmOutbound(
         new EvmOutbound(
             source,
             origin,
-            // The bridge pulls only a token that leaves its origin chain; it burns a wrapped token.
+            // An approval is needed only for an ERC-20 token that leaves its origin chain, which
+            // the bridge pulls into escrow. It burns a wrapped token without one.
             !isReturn && !token.equals(BridgeAddress.ZERO),
             BigInteger.valueOf(arrivalGas.get()),
             isOutboxPaused.get()
@@ -63,7 +64,8 @@ public record EvmOutbound(
   /**
    * Starts the reads of a quote.
    *
-   * @param obstacles finds the carrier's own warnings, given the sender's funds
+   * @param obstacles finds the warnings that are specific to the TokenBridge or the route, given
+   *     the sender's funds
    */
   public Outbound quote(
       TransferRequest request,

@@ -32,7 +32,10 @@ public record EvmRecipient(
   /** The new storage slots of a transfer: its record, the escrow's account, and a token balance. */
   private static final int SEND_SLOTS = 3;
 
-  /** Returns the warning of a recipient that cannot be paid, for a reason in a clause. */
+  /**
+   * Returns the finding for a recipient that cannot be paid. The reason is given as a clause, and
+   * made into a sentence.
+   */
   public static Finding notAllowed(String reason) {
     return QuoteCode.RECIPIENT_NOT_ALLOWED.error(
         StreamWarning.sentence(reason), "Choose another recipient.");
@@ -55,7 +58,7 @@ public record EvmRecipient(
     warnings.found().addAll(payout.run());
     Optional<BigInteger> gasNeeded = Optional.empty();
     Optional<IOException> gasFailure = Optional.empty();
-    // A recipient that gets the native token has gas.
+    // The gas check is skipped for the native token, because its recipient can pay for gas from it.
     if (recipient.isPresent()
         && warnings.found().stream()
             .noneMatch(warning -> warning.is(QuoteCode.RECIPIENT_NOT_ALLOWED))
@@ -112,7 +115,10 @@ public record EvmRecipient(
         : Optional.empty();
   }
 
-  /** An Outbox without a price, or with a full backlog, names no fee. Only gas counts then. */
+  /**
+   * Returns the fee for sending the token back. It is zero if the Outbox refuses to quote because
+   * it has no price or a full backlog, so that only gas is counted.
+   */
   private BigInteger fee() throws IOException {
     try {
       return returnFee.run();

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An EVM chain's terms for transfers. For third parties, those that depend on no account or amount
- * are cached.
+ * Reads an EVM chain's terms for transfers, such as pauses and rate limits. For requests of third
+ * parties, the terms that depend on no account or amount are cached.
  */
 public final class EvmTransferTerms {
   /** How long terms are cached for third parties. */
@@ -72,7 +72,10 @@ public final class EvmTransferTerms {
             terms.get().quote(request, sent, trust, () -> returnFee(request.from(), sent)));
   }
 
-  /** An account of another family travels as the data of a call ([AVM-7]). */
+  /**
+   * Returns the fee for sending the token back to the remote chain. If that is not an EVM chain,
+   * the fee includes a call, because the recipient's address travels as the call's data ([AVM-7]).
+   */
   private BigInteger returnFee(RsmId remote, Outbound sent) throws IOException {
     boolean isEvm = sent.family().equals(chain.file().family());
     return returnFees.get(

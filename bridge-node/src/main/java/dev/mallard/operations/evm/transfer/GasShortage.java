@@ -11,9 +11,10 @@ import java.util.Locale;
 import java.util.OptionalLong;
 
 /**
- * A payout that would fail on an EVM chain, because its carrier gives it too little arrival gas.
+ * A payout that would fail on an EVM chain, because the TokenBridge, route or gas pool that sends
+ * it sets too low a gas limit.
  *
- * @param gas the gas that it gets
+ * @param gas the gas limit that the payout gets
  */
 public record GasShortage(DeployedChain destination, Carrier carrier, long gas, long needed) {
   /**

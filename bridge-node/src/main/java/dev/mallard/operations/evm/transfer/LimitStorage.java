@@ -17,8 +17,9 @@ import org.web3j.protocol.core.methods.response.EthGetStorageAt;
 import org.web3j.utils.Numeric;
 
 /**
- * Reads the buckets of a rate limit. The view function {@code limitOf} omits the queue and the
- * amount by which delayed payouts exceed the capacity, so the levels are read directly from the
+ * Reads a rate limit's two buckets: counters that payouts fill and time drains, of which the second
+ * is the queue for large payouts. The view function {@code limitOf} omits the queue and the amount
+ * by which delayed payouts exceed the capacity, so the levels are read directly from the
  * TokenBridge's storage.
  */
 final class LimitStorage {
@@ -83,7 +84,10 @@ final class LimitStorage {
     }
   }
 
-  /** Decodes a bucket's storage word, a level below its timestamp, and drains it until now. */
+  /**
+   * Returns a bucket's level at the time {@code now}. Its storage word has a timestamp in the high
+   * bits, and the level at that time in the low bits.
+   */
   private static BigInteger level(BigInteger word, RateLimit limit, BigInteger now) {
     BigInteger since = word.shiftRight(LEVEL_BITS);
     BigInteger stored = word.subtract(since.shiftLeft(LEVEL_BITS));

@@ -49,8 +49,9 @@ public final class Migration {
   private static final long CALL_GAS = 700_000;
 
   /**
-   * The gas that an entry has left for a call if the old bridge has its highest arrival gas. It
-   * covers that worst case under Amsterdam, where the payout and the call fit into 850,000.
+   * The most gas that an entry can give the Migrator's call if the old bridge's payouts are set to
+   * their highest gas limit. It covers the worst case of {@link #CALL_GAS} under the Amsterdam
+   * fork, where the payout and the call fit into 850,000.
    */
   private static final long CALL_GAS_MAX = 1_400_000;
 
@@ -135,7 +136,8 @@ public final class Migration {
   private static List<Finding> quote(
       Chains chains, ChainFile from, ChainFile to, TransferRequest leg) throws IOException {
     try (SendCheck check = new SendCheck(List.of(from, to), chains::open, Access.COMMAND)) {
-      // The holder pays for the migration on the chain where its tokens arrive.
+      // The warning that the recipient lacks gas is dropped, because the holder already pays for
+      // the migration on the chain where its tokens arrive.
       return check.transfer(leg, /* mayBuyGas= */ false).warnings().stream()
           .filter(warning -> !warning.is(QuoteCode.RECIPIENT_WITHOUT_GAS))
           .toList();

@@ -41,7 +41,8 @@ public final class MigrationSetup {
   }
 
   /**
-   * Describes a migration, and returns it unless a risk refuses it.
+   * Describes a migration to the user, and returns it unless it has a risk that the user has not
+   * accepted.
    *
    * @param amount returns the smallest units, given the token's decimals; empty for the whole
    *     balance
@@ -104,7 +105,10 @@ public final class MigrationSetup {
     }
   }
 
-  /** Opens the Migrator once, because a new one's address follows from the nonce before sending. */
+  /**
+   * Returns the Migrator, which is opened only once. A new Migrator's address is derived from the
+   * account's nonce, so opening it again after a transaction would give another address.
+   */
   private MigratorContract contract() throws IOException {
     if (contract == null) {
       contract = new MigratorContract(bridges.origin(), bridges.newOrigin(), migrator);

@@ -61,8 +61,9 @@ public final class OverdueCheck {
   }
 
   /**
-   * Returns whether the Outbox still lacked the message at a time in Unix seconds. A missing log
-   * alone proves no age, because an RPC's logs may lag its state.
+   * Returns whether the Outbox's state shows that the message was not yet sent at a time in Unix
+   * seconds. The state is read because a missing log does not prove that the message is old: an
+   * RPC's logs may lag its state.
    */
   private static boolean wasSentAfter(PinnedChain head, MessageId id, long seconds) {
     try {
@@ -93,7 +94,10 @@ public final class OverdueCheck {
    */
   private record Search(Instant sentBy, Optional<IOException> obstacle, boolean isLogOmitted) {}
 
-  /** Doubles the searched range, so that the result stands as far back as the RPC keeps history. */
+  /**
+   * Searches backwards for the message's log, doubling the range each time. If the RPC fails for
+   * old blocks, the ranges searched so far still give a minimum age.
+   */
   private static Search search(DeployedChain source, PinnedChain head, MessageId id) {
     BigInteger destination = BigInteger.valueOf(id.stream().destination().value());
     long deployed = source.file().deploymentBlock();
@@ -128,7 +132,8 @@ public final class OverdueCheck {
 
   /** Returns the seconds between the chain's finalized block and its newest block. */
   private static long finalityLag(DeployedChain chain, long newestSeconds) throws IOException {
-    // A client for third parties does not know the file's overrides.
+    // The chain file's profile overrides are applied here, because a client that was opened for
+    // third parties' requests does not have them.
     if (chain.chain().profile().overriddenBy(chain.file().profile()).isFinalityInstant()) {
       return 0;
     }

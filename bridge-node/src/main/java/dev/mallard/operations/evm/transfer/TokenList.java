@@ -87,7 +87,7 @@ public final class TokenList implements AutoCloseable {
                 : Optional.empty());
   }
 
-  /** Lists this chain's forms of the given tokens. */
+  /** Lists the given tokens as they exist on this chain: as the original, or as a wrapped token. */
   public TokenListing forms(Map<TokenId, TokenMetadata> wanted) {
     Pass pass = new Pass(/* isComplete= */ true);
     return pass.read(

@@ -174,7 +174,10 @@ public record TokenSender(DeployedChain source) {
     return source.chain().receipt(transaction).map(this::boughtIn).orElse(List.of());
   }
 
-  /** A route's {@code TransferSent} has the signature of the TokenBridge's. */
+  /**
+   * Returns the transfers that the TokenBridge or a listed route logged in a transaction. Their
+   * {@code TransferSent} events have the same signature.
+   */
   private List<SentTransfer> sentIn(TransactionReceipt receipt) {
     List<BridgeAddress> carriers = new ArrayList<>(source.file().applications().routes());
     carriers.add(source.file().bridge());

@@ -77,7 +77,11 @@ public final class TransferPayout {
         .isEmpty();
   }
 
-  /** No log shows which of several undone entries with one index was the repeated one. */
+  /**
+   * Returns whether the entry's first delivery cannot be identified. If several rewinds of the
+   * Inbox have each undone an entry with this index, no log shows which of them this delivery
+   * repeats.
+   */
   private static boolean isAmbiguous(DeployedChain deployment, MessageId id, List<Log> logs)
       throws IOException {
     if (!isRepeated(deployment.file(), id, logs)) {
@@ -86,7 +90,8 @@ public final class TransferPayout {
     BigInteger source = BigInteger.valueOf(id.stream().source().value());
     int undone = 0;
     long before = 0;
-    // A rewind first logs the count from which it starts.
+    // A rewind's first log has the entry count from which it starts, so each drop between two
+    // consecutive logs is a range of undone entries.
     for (Log log :
         deployment.events(deployment.file().inbox(), Inbox.UNWOUND_EVENT, source).all()) {
       long count = InboxReader.UNWOUND.decode(log);
@@ -96,7 +101,10 @@ public final class TransferPayout {
     return undone != 1;
   }
 
-  /** Finds the delay in a delivery's logs or, for a repeated entry, in its first delivery. */
+  /**
+   * Finds the event that delayed the payout in a delivery's logs. If the entry was delivered again
+   * after a rewind of the Inbox, the event is in its first delivery.
+   */
   private static Optional<Delayed> firstDelay(
       DeployedChain deployment, MessageId id, List<Log> logs) throws IOException {
     ChainFile destination = deployment.file();
@@ -115,7 +123,10 @@ public final class TransferPayout {
     return Optional.empty();
   }
 
-  /** A refund's index belongs to the reverse stream, and may equal this transfer's. */
+  /**
+   * Finds the event that delayed this transfer's payout. Refunds are skipped, because a refund's
+   * index belongs to the reverse stream, and may equal this transfer's.
+   */
   private static Optional<Delayed> delayOf(ChainFile destination, MessageId id, List<Log> logs)
       throws IOException {
     return PayoutEvent.delaysIn(logs, destination.bridge(), destination.inbox()).stream()

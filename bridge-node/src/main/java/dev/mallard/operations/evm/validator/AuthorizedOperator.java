@@ -163,7 +163,10 @@ public record AuthorizedOperator(
     return List.of(authorize(adapter, wallet, authorization.validator(), issuedAt, signature));
   }
 
-  /** A wallet that is not the owner yet can authorize itself only if it is the validator. */
+  /**
+   * Plans the authorization when the user gave no authorization file. A wallet that is not the
+   * owner yet can then authorize itself, but only if it is the validator's own account.
+   */
   private static List<Step> planWithoutFile(
       StakeAdapterReader adapter, Wallet wallet, BridgeAddress validator) throws IOException {
     var inForce = ContractViews.latest(wallet.chain()).read(adapter.authorizations(validator));
@@ -211,7 +214,10 @@ public record AuthorizedOperator(
             .unlessPreempted(isInForce));
   }
 
-  /** The account has no stake before its first authorization, so this asks for the validator's. */
+  /**
+   * Returns the validator's own weight, because its account in the adapter has no stake before the
+   * first authorization.
+   */
   @Override
   public Optional<BigInteger> stakeIn(StakeModule module) throws IOException {
     return ContractViews.latest(wallet.chain()).readIfImplemented(adapter.weightOf(validator));

@@ -25,13 +25,19 @@ import java.util.Optional;
 
 /** Reads and claims the fees that a remote chain's Outbox holds for one bridge key. */
 public final class FeeAccount {
-  /** The approximate gas of the first {@code payFees} call for an epoch, at Prague's costs. */
+  /**
+   * The approximate gas of the first {@code payFees} call for an epoch, at the gas costs of the
+   * Prague fork.
+   */
   private static final long CLAIM_GAS = 100_000;
 
   /** The number of epochs that are read concurrently. */
   private static final int EPOCHS_AT_ONCE = 8;
 
-  /** The most epochs without fees that are read at one block, whose state may soon be pruned. */
+  /**
+   * The most epochs without fees that are read at one block before moving to the newest block,
+   * because the RPC may soon prune the older block's state.
+   */
   private static final int EPOCHS_PER_BLOCK = 16 * EPOCHS_AT_ONCE;
 
   /** The maximum number of validators in a set, the Inbox's {@code VALIDATORS_MAX}. */
@@ -75,7 +81,8 @@ public final class FeeAccount {
     FeeAccount pinned = this;
     int earnedAtPin = 0;
     for (long done = 0; done <= last - first; done += EPOCHS_AT_ONCE) {
-      // A read at a fixed block costs one call, and a read of the newest state two.
+      // The reads are pinned to a block, because a read at a fixed block costs one RPC call, and a
+      // read of the newest state costs two.
       if (done % EPOCHS_PER_BLOCK == 0 || earned.size() > earnedAtPin) {
         pinned = pinned.at(PinnedChain.newest(remote.file(), remote.chain(), version));
         earnedAtPin = earned.size();

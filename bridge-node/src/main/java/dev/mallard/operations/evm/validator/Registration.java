@@ -134,7 +134,8 @@ public final class Registration implements RegistryPlanner {
             (isListed() ? "update the stake of " + key.toHex() : "rejoin with " + key.toHex())
                 + describeBond(missing),
             200_000,
-            // The refresh may change the stake, so until it has run the update counts as needed.
+            // Updating the stake module may change the stake, so while that is planned, this step
+            // counts as needed.
             () -> refresh.isEmpty() && hasStake.holds(),
             bonding(
                     missing,
@@ -166,7 +167,10 @@ public final class Registration implements RegistryPlanner {
         owner, value, Stream.concat(operator.planSetup().stream(), steps.stream()).toList());
   }
 
-  /** Returns the steps that bring the stake module's copy of its source up to date. */
+  /**
+   * Returns the steps that update the stake module's copy of the chain's validator list, if it has
+   * one.
+   */
   private List<Step> planRefresh() throws IOException {
     Optional<StakeModule> module = StakeModule.of(views, reader);
     return module.isEmpty() ? List.of() : module.get().planRefresh(owner);
@@ -192,7 +196,10 @@ public final class Registration implements RegistryPlanner {
     requireModuleStake(planRefresh());
   }
 
-  /** Returns whether the key has too little stake in a module, and the registry still has more. */
+  /**
+   * Returns whether the key's stake in the stake module has fallen below the minimum, and the
+   * registry has not recorded that loss yet.
+   */
   @Override
   public boolean hasUnrecordedLoss() throws IOException {
     return hasStakingModule()
@@ -210,7 +217,8 @@ public final class Registration implements RegistryPlanner {
 
   /** Returns the operator's stake in the refreshed stake module, if it is below the minimum. */
   private Optional<BigInteger> tooLittleStake(List<Step> refresh) throws IOException {
-    // Until the refresh has run, the module shows the validator list from before the last vote.
+    // While an update of the module is planned, it still shows the validator list from before the
+    // chain's last vote, so the newest block header is checked instead.
     if (!refresh.isEmpty()) {
       return isMissingFromHeader() ? Optional.of(BigInteger.ZERO) : Optional.empty();
     }
@@ -348,7 +356,8 @@ public final class Registration implements RegistryPlanner {
                 BigInteger.ZERO,
                 call(registry -> registry.replaceKey(key.toHex(), successor, proof))));
     if (hasStakingModule() && !isListed() && !isReplaced()) {
-      // The registry replaces only a listed key, and a former owner may have made this one leave.
+      // The registry replaces only a key that is a candidate for future epochs. A former owner may
+      // have made this key leave, so it rejoins first.
       requireModuleStake(List.of());
       Step rejoin =
           new Step(
