@@ -24,7 +24,8 @@ public final class Chains implements AutoCloseable {
   }
 
   /**
-   * Creates the chains of a run that sends. Opening an account on one resolves the earlier runs.
+   * Creates the chains of a command that sends transactions. Opening an account on one of them
+   * first finishes the transactions that earlier runs have left pending.
    */
   public Chains(Access access, EarlierRuns earlier) {
     this.access = access;
@@ -68,7 +69,8 @@ public final class Chains implements AutoCloseable {
     private @Nullable IOException failure;
 
     /**
-     * Callers that have waited for an attempt share its failure, so that timeouts do not add up.
+     * Opens the deployment. Callers that have waited for another thread's attempt get that
+     * attempt's failure instead of trying again, so that their timeouts do not add up.
      */
     Deployment open(ChainDescriptor file) throws IOException {
       long failuresBefore = failures;
@@ -95,7 +97,7 @@ public final class Chains implements AutoCloseable {
         known = Families.of(file).open(file, access, earlier);
         opened = known;
       }
-      // A close during the opening has not seen the deployment.
+      // If close() ran while the deployment was being opened, it could not close that deployment.
       if (known == null || isClosed || isSlotClosed) {
         close();
         throw new IOException("the connection to " + file.label() + " is closed");

@@ -24,7 +24,10 @@ import java.util.stream.Collectors;
 public final class ConfiguredChains {
   private static final String KEY = "api.chain-files";
 
-  /** A log query names all routes of a chain, and RPCs bound the addresses in a query ([G-4]). */
+  /**
+   * The most token routes that a chain file may list. One log query names all routes of a chain,
+   * and RPCs limit the number of addresses in a query ([G-4]).
+   */
   private static final int ROUTES_MAX = 100;
 
   private final NodeConfig config;

@@ -22,8 +22,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The bridge's contracts on one opened chain. Its ports read the newest block on each call, unless
- * they say otherwise, and are safe for concurrent reads.
+ * The bridge's contracts on one opened chain. Its ports, such as {@link OutboxPort}, read the
+ * contracts at the newest block on each call, unless they say otherwise, and are safe for
+ * concurrent reads.
  */
 public interface Deployment extends AutoCloseable {
   ChainDescriptor file();
@@ -59,7 +60,10 @@ public interface Deployment extends AutoCloseable {
     return List.of();
   }
 
-  /** Returns the carrier of one of the {@link #routes}, without a request. */
+  /**
+   * Returns the object that quotes and prepares transfers over one of the {@link #routes}. Sends no
+   * request.
+   */
   default TokenCarrier carrier(RoutePort route) {
     throw new IllegalArgumentException(label() + " has no token routes");
   }
@@ -71,7 +75,10 @@ public interface Deployment extends AutoCloseable {
 
   History history();
 
-  /** Pins the newest block, and reads the streams to and from a chain there. */
+  /**
+   * Returns a snapshot that is fixed at the newest block, with the state of the streams to and from
+   * a remote chain at that block.
+   */
   Snapshot pin(RsmId remote, Snapshot.Scope scope) throws IOException;
 
   /**
@@ -103,7 +110,8 @@ public interface Deployment extends AutoCloseable {
   }
 
   /**
-   * Fails if opening found that the RPC serves another chain than the file names. Sends no request.
+   * Fails if the RPC, when the deployment was opened, served another chain than the chain file
+   * names. Sends no request.
    */
   void requireChain() throws IOException;
 
@@ -117,8 +125,8 @@ public interface Deployment extends AutoCloseable {
   void requireUsable(Consumer<String> warnings) throws IOException;
 
   /**
-   * After a wait, verifies the endpoint again, and forgets its limits and all nonces. Earlier
-   * planners must no longer be used.
+   * Prepares the deployment for use after a long wait: verifies the endpoint again, and forgets the
+   * endpoint's limits and all nonces. Planners that were obtained earlier must no longer be used.
    */
   void refresh() throws IOException;
 
@@ -132,24 +140,23 @@ public interface Deployment extends AutoCloseable {
   Governance governance(List<RsmId> remotes) throws IOException;
 
   /**
-   * Returns the switches that stop the given contracts' traffic with a chain. A switch that the
-   * contracts share is named after the TokenBridge.
+   * Returns the pause switches that stop the given contracts' traffic with a remote chain, each
+   * named by its contract. If all contracts share one switch, it is named after the TokenBridge.
    */
   default List<Part> switches(List<Part> contracts, BigInteger remote) throws IOException {
     return contracts;
   }
 
   /**
-   * Reads the switch that stops a contract's traffic with one of the {@link
-   * OutboxPort#destinations}.
+   * Reads whether a contract's traffic with one of the {@link OutboxPort#destinations} is paused.
    */
   Pause pause(Part part, BigInteger remote) throws IOException;
 
   /**
-   * Reads the state of the recovery of the stream from a chain. Returns empty, without a request,
-   * unless {@code mallard recover} serves that stream.
+   * Reads how far the stream from a chain has been repaired after a forgery. Returns empty, without
+   * a request, unless {@code mallard recover} supports that stream.
    *
-   * @param proofs the watchers' standing proofs about the stream
+   * @param proofs the watchers' proofs of a forgery on the stream that are still in force
    */
   default Optional<RecoveryFacts> recovery(
       Chains chains, ChainDescriptor source, List<StandingProof> proofs) throws IOException {

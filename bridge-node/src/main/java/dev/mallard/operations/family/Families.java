@@ -37,7 +37,10 @@ public final class Families {
         .parseAccount(text);
   }
 
-  /** Returns an account with the key that signs for it, or throws if its family has no rekeying. */
+  /**
+   * Returns a key that acts for a rekeyed account: one that has given its signing authority to that
+   * key. Throws a usage error if the account's family has no rekeying.
+   */
   public static AccountKey rekeyed(
       AccountAddress account, AccountKey key, Function<String, RuntimeException> usageError) {
     AccountKey rekeyed = new RekeyedAccount(account.text(), key);

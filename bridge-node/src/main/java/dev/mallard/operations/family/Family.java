@@ -36,7 +36,10 @@ public interface Family {
     return open(file, access, EarlierRuns.NONE);
   }
 
-  /** Opens a chain whose {@link Deployment#as} resolves a command's earlier runs. */
+  /**
+   * Opens a chain for a command that sends. Its {@link Deployment#as} first finishes the account's
+   * transactions that earlier runs have left pending.
+   */
   Deployment open(ChainDescriptor file, Access access, EarlierRuns earlier) throws IOException;
 
   /** Parses the keys of a chain file, and records all errors in {@code fields}. */
@@ -95,21 +98,27 @@ public interface Family {
    */
   ChainDescriptor locate(NodeConfig.Remote remote, URI rpc, Access access) throws IOException;
 
-  /** Checks a node's own endpoints, as far as its connector's live checks do not. */
+  /**
+   * Runs those checks of a bridge node's own RPC endpoints that its connector's live checks do not
+   * cover.
+   */
   List<Finding> checkEndpoints(NodeConfig.Chain chain);
 
   /** Decodes the reason that a message's recipient has given for a failure. */
   BridgeGuide.Revert explain(Bytes data);
 
-  /** Writes an account of more than 20 bytes ([AVM-6]), or returns empty if the bytes are none. */
+  /**
+   * Formats an account of more than 20 bytes ([AVM-6]) in this family's notation. Returns empty if
+   * the bytes are not such an account.
+   */
   default Optional<String> longAccount(Bytes account) {
     return Optional.empty();
   }
 
   /**
-   * The names of the records in a TokenBridge that stores each transfer ([AVM-6]). An outgoing
-   * transfer carries its name, called a ticket, in the place of its refund address. Such a
-   * TokenBridge has at most one delayed payout for each transfer.
+   * The names of the records in a TokenBridge that stores each transfer ([AVM-6]). The name of an
+   * outgoing transfer's record is called its ticket, and the transfer carries it in the place of
+   * its refund address. Such a TokenBridge has at most one delayed payout for each transfer.
    */
   @FunctionalInterface
   interface TicketScheme {
@@ -117,7 +126,10 @@ public interface Family {
     BridgeAddress ofPayout(MessageId incoming);
   }
 
-  /** Returns empty if the TokenBridge keeps no records of transfers, and numbers its payouts. */
+  /**
+   * Returns how the TokenBridge names its records of transfers. It is empty if the TokenBridge
+   * keeps no such records, and identifies its delayed payouts by numbers.
+   */
   default Optional<TicketScheme> tickets() {
     return Optional.empty();
   }

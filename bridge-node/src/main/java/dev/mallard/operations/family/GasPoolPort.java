@@ -12,29 +12,33 @@ import java.math.BigInteger;
 import java.util.Optional;
 
 /**
- * Reads a gas pool on the chain of a {@link Deployment}. For third parties, values that depend on
- * no amount may be a few seconds old.
+ * Reads a gas pool, a contract that sells another chain's native token so that a recipient can pay
+ * for gas there. If the {@link Deployment} was opened for REST clients, values that depend on no
+ * amount may be a few seconds old.
  */
 public interface GasPoolPort {
   BridgeAddress address();
 
   /**
-   * Returns whether the contract is a release's gas pool on this chain's Outbox. The other methods
-   * may be trusted only if it is.
+   * Returns whether the contract has the gas pool code of a Mallard release, and uses this chain's
+   * Outbox. The other methods may be trusted only if it does.
    */
   boolean isGenuine() throws IOException;
 
   BridgeAddress sponsor() throws IOException;
 
-  /** Returns the pool on another chain with which this one is linked. */
+  /** Returns the address of this pool's counterpart on a remote chain, if it has one. */
   Optional<BridgeAddress> peer(RsmId remote) throws IOException;
 
   GasPoolTerms terms(RsmId remote) throws IOException;
 
-  /** Returns the gas that this pool gives a purchase on its destination. */
+  /** Returns the gas with which a purchase from this pool is executed on the destination chain. */
   long arrivalGas(RsmId destination) throws IOException;
 
-  /** Returns whether the sponsor cannot raise the arrival gas, as in a pool of release 0.5.0. */
+  /**
+   * Returns whether the pool's sponsor cannot raise the {@link #arrivalGas}, as in a pool of
+   * release 0.5.0.
+   */
   boolean hasFixedArrivalGas() throws IOException;
 
   /**
@@ -46,7 +50,8 @@ public interface GasPoolPort {
   Quote.GasOffer quote(RsmId destination, BigInteger amount) throws IOException;
 
   /**
-   * Simulates this pool's payout of a purchase from its peer, with the gas that the peer gives it.
+   * Simulates how this pool pays out a purchase that was made at {@code peer}, its counterpart on
+   * the source chain. The simulation has the gas that {@code peer} gives a purchase.
    *
    * @param recipient empty for a new account
    * @throws Refusal if the payout would fail

@@ -35,7 +35,8 @@ public interface History {
   Optional<Hash32> accumulatorAt(RsmId destination, long count) throws IOException;
 
   /**
-   * Returns a stream's position after {@code count} entries, unless it is pruned.
+   * Returns a stream's entry count and accumulator after {@code count} entries, or empty if the
+   * chain's node has pruned that entry.
    *
    * @param sent a known position of the Outbox, with at least as many entries
    */
@@ -54,9 +55,9 @@ public interface History {
       throws IOException;
 
   /**
-   * Returns those of the hashes that the entries {@code first..last} have, which block {@code
-   * lastBlock} must hold. Fails unless all of these entries can be read. Only chains with token
-   * routes serve it.
+   * Returns those of the given hashes that belong to the sent entries {@code first..last}. These
+   * entries must have been sent by block {@code lastBlock}. Fails unless all of them can be read.
+   * Only chains with token routes support this method.
    */
   default Set<Hash32> sentAmong(
       RsmId destination, long first, long last, long lastBlock, Set<Hash32> hashes)
@@ -69,16 +70,18 @@ public interface History {
 
   /**
    * Returns how often the administrator had replaced a source's validator set when the Inbox was
-   * last rewound. It is zero if there was no rewind, as on a family that has none.
+   * last rewound, that is, set back to undo forged entries. It is zero if there was no rewind, as
+   * on a family that has none.
    */
   default long replacementsAtLastRewind(RsmId source) throws IOException {
     return 0;
   }
 
   /**
-   * Counts the refunds of forged transfers to another chain that wait on this one, or are in flight
-   * to it. After a rewind, the genuine transfer would be paid too. It is zero if the stream cannot
-   * be rewound.
+   * Counts the refunds that were caused by forged transfers from this chain to {@code destination},
+   * and that wait on this chain or are in flight to it. Once the destination's Inbox is rewound,
+   * the genuine transfer would be paid in addition to such a refund. The count is zero if the
+   * stream cannot be rewound.
    */
   default int provokedRefunds(Deployment destination) throws IOException {
     return 0;
@@ -98,10 +101,10 @@ public interface History {
   boolean isFinal(long block) throws IOException;
 
   /**
-   * Returns the state of the claim that reports an outgoing message's failure to its sender, if
-   * any.
+   * Returns how far an outgoing message's failure has been reported to its sender, if that needs a
+   * claim: a separate transaction, because the payload is too long for a receipt.
    *
-   * @param answeredBytesMax the destination's longest payload in an answer
+   * @param answeredBytesMax the longest payload that the destination can repeat in a receipt
    */
   default Optional<ClaimState> claim(MessageId id, int answeredBytesMax) throws IOException {
     return Optional.empty();
@@ -115,7 +118,10 @@ public interface History {
    */
   record GatewayResult(Optional<GatewayFailure> failure, boolean isFinal) {}
 
-  /** Reads what became of a message in a gateway; empty if its delivery did not reach that. */
+  /**
+   * Reads the result of a message that was addressed to the ERC-7786 gateway contract. Returns
+   * empty if the delivery's transaction has no event of the gateway for that message.
+   */
   default Optional<GatewayResult> gatewayResult(
       MessageId id, BridgeAddress gateway, Hash32 deliveredIn) throws IOException {
     throw new IOException("only EVM chains have a gateway");
@@ -125,12 +131,16 @@ public interface History {
   DeliveryCosts deliveryCosts(RsmId source, int deliveriesMax, long blocks) throws IOException;
 
   /**
-   * Finds the transfers that a transaction id or a ticket names. If the chain has no such record,
-   * the obstacle says why the search may miss one, and what to give instead.
+   * Finds the transfers that a transaction id names, or a ticket: the name of a TokenBridge's
+   * record of a transfer. If the chain has no such record, the result's {@link Lookup#obstacle}
+   * says why the search may miss a transfer, and what to give instead.
    */
   Lookup<List<SentTransfer>> transfers(String reference) throws IOException;
 
-  /** Returns the messages of a mined transaction's purchases from listed gas pools. */
+  /**
+   * Returns the messages that a mined transaction has sent by buying another chain's native token
+   * from a gas pool that the chain file lists.
+   */
   default List<SentTransfer> gasPurchases(String transaction) throws IOException {
     return List.of();
   }
@@ -139,8 +149,9 @@ public interface History {
   PayoutStatus payout(MessageId id, ChainLocation executed) throws IOException;
 
   /**
-   * Like {@link #payout}, as the message index stores it; empty if the chain does not tell. Only
-   * families whose streams can be rewound serve it.
+   * Like {@link #payout}, but in the form that the message index stores; empty if the chain does
+   * not show the payout. Only families whose Inbox can be rewound after a forgery support this
+   * method.
    */
   default Optional<TransferDelay> payoutRecord(MessageId id, Hash32 executedIn) throws IOException {
     return Optional.empty();
@@ -175,8 +186,9 @@ public interface History {
   }
 
   /**
-   * Polls the totals of the most recent deliveries of messages from a chain, reading only new
-   * blocks. Only families with range queries are polled.
+   * Returns the total cost and fees of the most recent deliveries of messages from a chain. Each
+   * call reads only the blocks that are new. It is called only on families that can query the logs
+   * of a range of blocks.
    */
   default DeliveryTotals recentDeliveries(RsmId source) throws IOException {
     return DeliveryTotals.NONE;

@@ -22,25 +22,34 @@ public interface InboxPlanner {
   /** Plans the registration of a chain's first validator set. */
   Plan register(Deployment remote, FirstSet set) throws IOException;
 
-  /** Fails with the reason if a ledger with these validators cannot be connected. */
+  /**
+   * Fails with the reason if a ledger with these validators cannot be connected. A ledger is a log
+   * that replaces the contracts in a system such as etcd.
+   */
   void requireLedger(NamedTable ledger) throws IOException;
 
-  /** Plans all steps that connect a ledger, whose validator set cannot be verified. */
+  /**
+   * Plans all steps that connect a ledger, which is a system without contracts such as etcd. A
+   * ledger's validator set cannot be verified.
+   */
   Plan connectLedger(NamedTable ledger, BigInteger weiPerGas) throws IOException;
 
   /**
-   * Plans the replacement of a trusted set after its notice ([EPOCH-8]), by the current set of the
-   * remote chain. Fails with the reason if that is unsafe, or the chain would refuse it.
+   * Plans to replace the validator set that the Inbox trusts by the current set of the remote
+   * chain, once the waiting period after the announcement has passed ([EPOCH-8]). Fails with the
+   * reason if that is unsafe, or the chain would refuse it.
    *
-   * @param proofs the watchers' standing proofs about the stream from the remote chain
-   * @param acceptsUnchecked whether a stream may pass that cannot be compared with its source
+   * @param proofs the watchers' proofs of a forgery on the stream from the remote chain that are
+   *     still in force
+   * @param acceptsUnchecked whether to go on even if the stream cannot be compared with its source
    */
   Plan replaceSet(
       Chains chains, ChainDescriptor remote, List<StandingProof> proofs, boolean acceptsUnchecked)
       throws IOException;
 
   /**
-   * Returns a plan after which the target has its outcome.
+   * Plans to deliver a stream's entries from this account, until the delivery's target message has
+   * its outcome.
    *
    * @throws IOException if the Inbox would refuse the first transaction, or no node supplies one of
    *     the bundles
@@ -48,20 +57,24 @@ public interface InboxPlanner {
   Plan deliver(SelfDelivery delivery) throws IOException;
 
   /**
-   * Returns the open claims, and the refunds whose answer the Inbox keeps.
+   * Returns the refunds that need a further transaction: those of transfers whose payout was
+   * cancelled, and those whose receipt the Inbox has stored for a retry.
    *
    * @param only restricts the result to one transfer, which either chain may have sent
    */
   List<Claimable> claims(ClaimStreams streams, Optional<TransferEntry> only) throws IOException;
 
   /**
-   * Returns the claim of an outgoing message whose payload may be too long for an answer ([AVM-4]).
+   * Returns the transaction that tells an outgoing message's sender of the message's failure, or
+   * why it cannot be sent. It is needed if the payload is too long for a receipt to repeat
+   * ([AVM-4]).
    */
   Claimable messageClaim(MessageId id, int answeredBytesMax) throws IOException;
 
   /**
-   * Returns the retry of the entry that the Inbox keeps for a message, if any: the failed message
-   * itself on its destination, and the response on its source.
+   * Returns the retry of a failed entry that the Inbox has stored for a message, if there is one.
+   * On the message's destination, that entry is the message itself. On its source, it is the
+   * response.
    */
   Optional<Retry> retry(MessageId message, EntryLog incoming) throws IOException;
 }

@@ -46,16 +46,17 @@ public interface InboxPort {
   GasCosts gasCosts() throws IOException;
 
   /**
-   * Returns the gas figures that follow from this chain's cost of new state, now or after the hard
-   * forks that the chain node has scheduled.
+   * Returns the gas needs that follow from what this chain charges for creating new state, such as
+   * a storage slot. They allow for the hard forks that the chain node has scheduled.
    */
   default GasNeeds gasNeedsAhead() throws IOException {
     return GasNeeds.DEFAULT;
   }
 
   /**
-   * Returns the present gas price for a message price to follow. On a chain with a fee market, it
-   * lacks the headroom for a rising base fee that {@link #gasCosts} includes.
+   * Returns the present gas price, on which the price of messages to this chain should be based. On
+   * a chain with a fee market, it lacks the headroom for a rising base fee that {@link #gasCosts}
+   * includes.
    */
   default BigInteger gasPrice() throws IOException {
     return gasCosts().weiPerGas();
@@ -66,14 +67,17 @@ public interface InboxPort {
     return Optional.of(gasPrice());
   }
 
-  /** Returns whether the Inbox's own cap explains why a set expires before its genuine end. */
+  /**
+   * Returns whether the Inbox's own maximum trusting period explains why the validator set that it
+   * holds expires before {@code genuineEnd}, the expiry that the source has given the set.
+   */
   boolean isCapped(RsmId source, TrustedSet held, long genuineEnd) throws IOException;
 
   SetHistory setHistory(RsmId source) throws IOException;
 
   /**
-   * Returns whether stored entries can cause payouts while their source's validator set is expired,
-   * as they can in older contracts.
+   * Returns whether entries that the contracts have stored can still cause token payouts after
+   * their source's validator set has expired, as they can in older contracts.
    */
   boolean paysAfterExpiry() throws IOException;
 

@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /**
- * A chain on which no contracts need to be deployed. Amounts are in the native token's smallest
- * unit. Not thread-safe.
+ * A connection to a chain that need not have the bridge's contracts yet. Amounts are in the native
+ * token's smallest unit. Not thread-safe.
  *
  * <p>For a network that is known only by its URL, the first request throws {@code
  * UnrecognizedNodeException} if the node may belong to another family.

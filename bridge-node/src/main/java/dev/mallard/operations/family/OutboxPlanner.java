@@ -20,13 +20,16 @@ public interface OutboxPlanner {
   /** Plans the opening of the stream to a chain, which need not have an epoch yet. */
   Plan open(Deployment remote, BigInteger weiPerGas) throws IOException;
 
-  /** Plans the price of messages, unless opening the stream sets it. */
+  /**
+   * Plans to set the first price of messages to a chain. The plan is empty on a family where
+   * opening the stream sets the price.
+   */
   Plan setFirstPrice(Deployment remote, BigInteger weiPerGas) throws IOException;
 
   /**
-   * Plans to announce the replacement of a remote validator set, which starts its notice
-   * ([EPOCH-8]), or to withdraw the announcement. Fails with the reason if the chain would refuse
-   * it.
+   * Plans to announce the replacement of a remote validator set, or to withdraw the announcement.
+   * The announcement starts the waiting period that must precede the replacement ([EPOCH-8]). Fails
+   * with the reason if the chain would refuse it.
    */
   Plan setAnnounced(RsmId remote, boolean announces) throws IOException;
 
@@ -35,9 +38,11 @@ public interface OutboxPlanner {
       throws IOException;
 
   /**
-   * Returns the administrator's call for a step that was scheduled from the given terms.
+   * Returns the administrator's call that makes one price change of a {@link PriceSchedule}, which
+   * was computed from the given terms.
    *
-   * @param findsCompeting whether to search for competing proposals, which may take many requests
+   * @param findsCompeting whether to search for other council proposals for this price, which may
+   *     take many requests
    */
   PriceCall changePrice(
       ChainDescriptor destination,
@@ -46,7 +51,10 @@ public interface OutboxPlanner {
       boolean findsCompeting)
       throws IOException;
 
-  /** Plans to send the cancellation of an incoming transfer, if that was deferred. */
+  /**
+   * Plans to tell an incoming transfer's source that its payout was cancelled, if the Outbox has
+   * postponed that report.
+   */
   default Optional<Claimable> sendCancellation(TransferEntry transfer) throws IOException {
     return Optional.empty();
   }

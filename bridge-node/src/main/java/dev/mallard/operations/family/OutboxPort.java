@@ -29,8 +29,9 @@ public interface OutboxPort {
   Optional<Opening> opening(RsmId destination) throws IOException;
 
   /**
-   * Returns whether a stream is opened by a call that names the remote contracts. Version 1
-   * contracts open it when they register the remote validator set.
+   * Returns whether this Outbox opens a stream by a separate call, which names the remote
+   * contracts. Version 1 contracts instead open the stream when they register the remote validator
+   * set.
    */
   boolean hasOpening() throws IOException;
 
@@ -59,7 +60,9 @@ public interface OutboxPort {
    */
   List<BigInteger> destinations() throws IOException;
 
-  /** Returns the overhead that each message to a chain will pay, given both chains' validators. */
+  /**
+   * Returns the fixed gas that each message to a chain will pay for, given both chains' validators.
+   */
   long messageGas(Deployment remote, List<Candidates> sets) throws IOException;
 
   /**
@@ -68,12 +71,16 @@ public interface OutboxPort {
    */
   Earnings fees(RsmId validatorChain, BridgeAddress key, long first, long last) throws IOException;
 
-  /** Returns the terms of the stream to a chain, or empty if it has no price yet. May read logs. */
+  /**
+   * Returns the price of messages to a chain and the rules for changing it, or empty if the stream
+   * has no price yet. May read logs.
+   */
   Optional<PriceTerms> priceTerms(RsmId destination) throws IOException;
 
   /**
-   * Returns whether a disturbance that the terms do not show prevents a step's move of the price
-   * range.
+   * Returns whether the Outbox would refuse a price change that is due and moves the range of
+   * allowed prices. An event that {@link PriceTerms} does not show, such as a pause, can restart
+   * the wait for such a move.
    */
   default boolean isMoveRefused(RsmId destination, PriceSchedule.Step step) throws IOException {
     return false;
@@ -85,7 +92,10 @@ public interface OutboxPort {
    */
   Quote quote(QuoteRequest.OfMessage message, ChainDescriptor destination) throws IOException;
 
-  /** Returns the hashes of the incoming entries whose cancellation a rate limit has deferred. */
+  /**
+   * Returns the hashes of the incoming entries whose payout was cancelled, but for which a rate
+   * limit has postponed the report of that cancellation to the source.
+   */
   default Set<Hash32> deferredCancellations(RsmId source) throws IOException {
     return Set.of();
   }

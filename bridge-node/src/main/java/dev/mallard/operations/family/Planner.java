@@ -64,22 +64,25 @@ public interface Planner {
   }
 
   /**
-   * Returns the calls that give a role to an account, which the caller must have examined. Fails if
-   * the role cannot change hands now.
+   * Returns the calls that give the administrator's or the guardian's role to an account. The
+   * caller must have examined that account. Fails if the role cannot change hands now.
    *
    * @param contracts must be all of them on a chain without separate pause switches
    */
   List<Change> assign(Role role, AccountAddress account, Set<Part> contracts) throws IOException;
 
   /**
-   * Reads the links between this chain's gateway and another's; empty if the pair can have none.
+   * Reads whether the ERC-7786 gateway contracts of this chain and another know each other, and
+   * plans the missing calls. Returns empty if the two chains cannot have linked gateways.
    */
   default Optional<GatewayLinks> linkGateways(Planner other) throws IOException {
     return Optional.empty();
   }
 
   /**
-   * Plans a pause, unless one is running, or the end of a pause and of any hold of payouts.
+   * Plans to pause a contract's traffic with a chain, unless it is paused already. If {@code
+   * pauses} is false, plans to end the pause, and any hold that the administrator has put on
+   * payouts.
    *
    * @throws NotGuardianException if this account is not the guardian
    * @throws IOException if the chain would refuse the pause
@@ -87,19 +90,24 @@ public interface Planner {
   Plan setPaused(Part part, BigInteger remote, boolean pauses) throws IOException;
 
   /**
-   * Plans the recovery's step that keeps the payouts from a chain held. The plan is empty unless
-   * that step is due by the clock, and this account itself is the administrator.
+   * Plans to extend the pause of the payouts from a chain, during the recovery from a forgery. The
+   * plan is empty unless it is time for that extension, and this account itself is the
+   * administrator.
    */
   Plan prolongPause(RsmId remote) throws IOException;
 
-  /** Plans the pause of a token route's link with a chain, unless it is paused. */
+  /**
+   * Plans to pause a token route's transfers to and from one remote chain, unless they are paused
+   * already.
+   */
   default Plan pauseRoute(BridgeAddress route, RsmId remote) throws IOException {
     throw new IOException(deployment().label() + " has no token routes");
   }
 
   /**
-   * Plans one transaction in which a route's verifier confirms those of the payouts that still
-   * await it. The caller must have found their causes on the remote chain.
+   * Plans one transaction in which a token route's verifier confirms that payouts are genuine. It
+   * covers those of the given payouts that still await the confirmation. The caller must have
+   * checked that the remote chain has sent the entries that caused them.
    */
   default Plan confirmPayouts(BridgeAddress route, RsmId remote, List<Payout> payouts)
       throws IOException {

@@ -12,7 +12,9 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.function.Consumer;
 
-/** Plans an owner's calls of the StakeRegistry for one bridge key, and sends nothing. */
+/**
+ * Plans the StakeRegistry calls of the account that owns one bridge key's bond, and sends nothing.
+ */
 public interface RegistryPlanner {
 
   /**
@@ -21,10 +23,16 @@ public interface RegistryPlanner {
    */
   void requireUnused(BridgeAddress candidate, Consumer<String> progress) throws IOException;
 
-  /** Returns whether the key has too little stake in a module, and the registry still has more. */
+  /**
+   * Returns whether the key's validator has too little stake in the chain's staking module, while
+   * the StakeRegistry still records stake for it.
+   */
   boolean hasUnrecordedLoss() throws IOException;
 
-  /** Returns how much of a total bond the registry accepts now. The outlook must have the key. */
+  /**
+   * Returns how much of the wanted total bond the registry accepts now. The outlook's members must
+   * include the key.
+   */
   BondPlan bondPlan(EpochOutlook outlook, BigInteger bond) throws IOException;
 
   /**

@@ -30,7 +30,10 @@ public interface RegistryPort {
   /** Returns the stake in one of this chain's sets that is already slashed. */
   BigInteger slashed(TrustedSet set) throws IOException;
 
-  /** Describes what stands behind the validator set, without the excluded candidates. */
+  /**
+   * Returns lines that tell the user what kind of stake backs the validator set, not counting the
+   * excluded candidates.
+   */
   List<String> describeStake(Set<BridgeAddress> excluded) throws IOException;
 
   KeyStatus status(BridgeAddress key) throws IOException;

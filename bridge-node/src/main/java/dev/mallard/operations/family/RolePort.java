@@ -15,7 +15,10 @@ public interface RolePort {
   /** Examines an account of this chain's family. */
   Nominee inspect(AccountAddress account) throws IOException;
 
-  /** Returns the account that can still link the chain's gateway. That role cannot change hands. */
+  /**
+   * Returns the account that can still link the chain's ERC-7786 gateway contract to the gateways
+   * of further chains. That role cannot change hands.
+   */
   default Optional<AccountAddress> gatewayAdmin() throws IOException {
     return Optional.empty();
   }

@@ -21,13 +21,17 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 
-/** Reads a token route's contract on the chain of a {@link Deployment}. */
+/**
+ * Reads a token route's contract on the chain of a {@link Deployment}. A token route is a set of
+ * contracts, one on each chain, with which an issuer moves its own token without the TokenBridge.
+ */
 public interface RoutePort {
   BridgeAddress address();
 
   /**
-   * Returns the route's token, or empty if the contract is not a release's route on this chain's
-   * Outbox. The other methods may be trusted only if it is present.
+   * Returns the route's token and how the route holds it. It is empty unless the contract has the
+   * route code of a Mallard release, and uses this chain's Outbox. The other methods may be trusted
+   * only if it is present.
    */
   Optional<RouteCustody> custody() throws IOException;
 
@@ -37,19 +41,26 @@ public interface RoutePort {
   /** Returns how much of its token the contract holds. */
   BigInteger balance() throws IOException;
 
-  /** Returns how much of the token circulates on this chain, whoever has issued it. */
+  /**
+   * Returns how much of the token circulates on this chain, including tokens that the route has not
+   * issued.
+   */
   BigInteger supply() throws IOException;
 
   /**
-   * Returns what the contract has paid, less what it has taken. For a token that the route has not
-   * created, the first call reads all of the contract's logs.
+   * Returns the amount of its token that the contract has paid out, minus the amount that it has
+   * taken in. For a token that the route has not created, the first call reads all of the
+   * contract's logs.
    */
   BigInteger issued() throws IOException;
 
   /**
-   * Returns what a reserve lacks for its waiting refunds and payouts, or empty if nothing is
-   * missing. Those that await the verifier do not count, because they may be forged in any amount.
-   * Nor do void ones. The caller must rule out a forgery that is not yet rewound.
+   * Returns the payment that a route needs if it pays from a reserve of the native token, and holds
+   * too little for its waiting refunds and payouts; otherwise empty.
+   *
+   * <p>Payouts that await the verifier's confirmation do not count, because they may be forged in
+   * any amount. Nor do those that a rewind of the Inbox has undone. The caller must rule out a
+   * forgery that is not yet rewound.
    *
    * @param waiting all waiting payouts, of which some may have ended since
    */
@@ -67,7 +78,7 @@ public interface RoutePort {
 
   Optional<RouteLink> link(RsmId remote) throws IOException;
 
-  /** Reads all links, in the order of {@link #linkedChains}. */
+  /** Reads the route's connection to each other chain, in the order of {@link #linkedChains}. */
   default SequencedMap<RsmId, RouteLink> links() throws IOException {
     SequencedMap<RsmId, RouteLink> links = new LinkedHashMap<>();
     for (RsmId remote : linkedChains()) {
@@ -77,8 +88,9 @@ public interface RoutePort {
   }
 
   /**
-   * Returns the limit on the payouts and refunds that a linked chain causes. Returns empty for a
-   * capacity of zero, with which nothing is paid unless a verifier confirms it.
+   * Returns the rate limit on the payouts and refunds that entries from a remote chain cause.
+   * Returns empty if the limit's capacity is zero, in which case nothing is paid unless the route's
+   * verifier confirms it.
    */
   Optional<LimitBucket> limit(RsmId remote) throws IOException;
 
@@ -96,7 +108,10 @@ public interface RoutePort {
    */
   List<RouteTransfer> sentBy(BridgeAddress account, RsmId destination) throws IOException;
 
-  /** Returns the newest message that reports an incoming transfer's rejection to its source. */
+  /**
+   * Returns the newest message that tells an incoming transfer's source that this route will never
+   * pay the transfer.
+   */
   Optional<MessageId> lastRejection(RouteTransfer transfer) throws IOException;
 
   /** Returns this chain's record of a transfer from or to it. */
@@ -106,8 +121,8 @@ public interface RoutePort {
   long payoutCount() throws IOException;
 
   /**
-   * Reads a payout with its cause, but without its delivery. Returns empty unless it waits, and
-   * that chain caused it.
+   * Reads a waiting payout, with the hash of the entry that caused it, but without the delivery of
+   * that entry. Returns empty if the payout does not wait, or {@code remote} did not cause it.
    */
   Optional<Payout> held(RsmId remote, long id) throws IOException;
 

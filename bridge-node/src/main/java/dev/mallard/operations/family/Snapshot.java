@@ -30,16 +30,17 @@ public interface Snapshot {
     /** Only the streams, their entries and their certificates, which are quick to pin. */
     STREAMS,
     /**
-     * Also the summary and the tokens. A chain with range queries scans its logs for them, which
-     * may take longer than a node keeps a block's state: {@link Snapshot#advance} before reading.
+     * Also the summary and the tokens. A chain that can query the logs of a range of blocks scans
+     * its logs for them. The scan may take longer than a node keeps a block's state, so call {@link
+     * Snapshot#advance} before reading.
      */
     TOKENS
   }
 
   /**
-   * Returns the ports, which need no closing. Their reads of contract state see the pinned block if
-   * the chain's node can serve all of them there, and otherwise the newest one. The time and the
-   * history are never pinned.
+   * Returns the deployment as this snapshot sees it, which needs no closing. Its reads of contract
+   * state see the pinned block if the chain's node can serve all of them there, and otherwise the
+   * newest one. The time and the history are never pinned.
    */
   Deployment deployment();
 
@@ -57,8 +58,8 @@ public interface Snapshot {
   InboxTrust trust() throws IOException;
 
   /**
-   * Pins the newest block, with {@link Scope#TOKENS}. This snapshot must then only be used to
-   * advance again.
+   * Returns a snapshot at the newest block, with {@link Scope#TOKENS}. Afterwards, this older
+   * snapshot may only be used to call this method again.
    */
   Snapshot advance() throws IOException;
 
@@ -80,12 +81,15 @@ public interface Snapshot {
   Lookup<Certified> lastCertificate() throws IOException;
 
   /**
-   * Looks for a reorg of the block from which the destination's last delivery came. The caller must
-   * have checked that the destination's entries are genuine.
+   * Checks whether a reorg has replaced the block of this chain that held the destination's last
+   * accepted entry. The caller must have checked that the destination's entries are genuine.
    */
   Lookup<StreamFault> findReorg(Snapshot destination) throws IOException;
 
-  /** Reads the token bridge's accounts with the remote chain. This may search past blocks. */
+  /**
+   * Reads the TokenBridge's registered tokens and unsettled amounts for the remote chain. This may
+   * search past blocks.
+   */
   TokenAccounts accounts() throws IOException;
 
   /** Reads the balances of one of this chain's tokens, which need not be registered. */
@@ -94,13 +98,19 @@ public interface Snapshot {
   /** Reads the wrapped form of a remote token, if it has one. */
   Optional<Supply> supply(BridgeAddress origin) throws IOException;
 
-  /** Returns whether a bridge that checks refunds would still pay this one. */
+  /**
+   * Returns whether the TokenBridge would still pay the refund with this id. It is meaningful only
+   * if {@link TokenAccounts#checksRefunds} is true.
+   */
   boolean isRefundable(Hash32 refund) throws IOException;
 
-  /** Returns whether the Inbox keeps an incoming answer for a retry. */
+  /** Returns whether the Inbox has stored an incoming receipt for a retry. */
   boolean isKept(OutboxEntry answer) throws IOException;
 
-  /** Returns whether a rewind has undone an incoming entry. Requires that there was a rewind. */
+  /**
+   * Returns whether an incoming entry was undone when the Inbox was rewound after a forgery. Call
+   * it only if there was a rewind.
+   */
   boolean isVoid(Hash32 entry) throws IOException;
 
   /**
@@ -109,12 +119,18 @@ public interface Snapshot {
    */
   default void scanRoute(BridgeAddress address, RouteBounds bounds) throws IOException {}
 
-  /** Adds a route's waiting payouts, whose number any sender can raise, to its accounts. */
+  /**
+   * Returns a token route's accounts with its waiting payouts added. They are read separately,
+   * because any sender can raise their number.
+   */
   default RouteAccounts withWaitingPayouts(RouteAccounts route) throws IOException {
     return route;
   }
 
-  /** Reads a route without its waiting payouts. Returns empty unless it has a release's code. */
+  /**
+   * Reads a token route without its waiting payouts. Returns empty unless the contract has the code
+   * of a Mallard release.
+   */
   default Optional<RouteAccounts> route(BridgeAddress address, RouteBounds bounds)
       throws IOException {
     return Optional.empty();

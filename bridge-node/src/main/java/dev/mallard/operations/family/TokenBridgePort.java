@@ -30,7 +30,9 @@ import java.util.Optional;
 public interface TokenBridgePort extends TokenCarrier {
   BridgeAddress address() throws IOException;
 
-  /** Returns the token bridge that this chain has bound for another. */
+  /**
+   * Returns the address of a remote chain's TokenBridge, if this TokenBridge has registered one.
+   */
   Optional<BridgeAddress> peer(RsmId remote) throws IOException;
 
   /** Fails with a remedy if no token can be registered for a remote chain yet. */
@@ -45,7 +47,8 @@ public interface TokenBridgePort extends TokenCarrier {
   }
 
   /**
-   * Returns the gas that each transfer to a chain gets there. Without a peer, it is the default.
+   * Returns the gas with which each transfer is executed on a destination chain. It is the default
+   * while that chain has no {@link #peer}.
    */
   long arrivalGas(RsmId destination) throws IOException;
 
@@ -63,7 +66,10 @@ public interface TokenBridgePort extends TokenCarrier {
     return Optional.empty();
   }
 
-  /** Returns the issuer's powers over a token's escrow, as far as the chain shows them. */
+  /**
+   * Returns a warning for each power that a token's issuer has over the tokens that the TokenBridge
+   * has locked, as far as the chain shows these powers.
+   */
   default List<String> issuerWarnings(BridgeAddress token) throws IOException {
     return List.of();
   }
@@ -71,7 +77,10 @@ public interface TokenBridgePort extends TokenCarrier {
   /** Returns the token that an address wraps, or else the address as a token of this chain. */
   TokenId originOf(BridgeAddress token) throws IOException;
 
-  /** Returns a token's form on this chain, or empty if it is not registered here. */
+  /**
+   * Returns a token as it exists on this chain, original or wrapped, or empty if it is not
+   * registered here.
+   */
   Optional<LocalToken> find(TokenId token) throws IOException;
 
   /**
@@ -89,8 +98,9 @@ public interface TokenBridgePort extends TokenCarrier {
   BigInteger escrowed(BridgeAddress token, RsmId remote) throws IOException;
 
   /**
-   * Returns at least how much of an original token the TokenBridge lacks for its escrows and its
-   * delayed payouts. It reads no logs. It is zero if the contract itself refuses deposits then.
+   * Returns a lower bound on how much of an original token the TokenBridge lacks to cover its
+   * escrows and its delayed payouts. It reads no logs. It is always zero if the contract itself
+   * refuses deposits during such a shortfall.
    */
   default BigInteger shortfall(BridgeAddress token) throws IOException {
     return BigInteger.ZERO;
@@ -117,7 +127,8 @@ public interface TokenBridgePort extends TokenCarrier {
   TokenListing listTokens();
 
   /**
-   * Lists this chain's forms of tokens that only other chains have listed.
+   * Looks up on this chain the tokens that only other chains have listed, and lists those that
+   * exist here.
    *
    * @param wanted the tokens, each with the metadata that its origin chain has reported
    */
@@ -138,8 +149,9 @@ public interface TokenBridgePort extends TokenCarrier {
   Optional<String> releaseObstacle(Payout payout) throws IOException;
 
   /**
-   * Returns the record behind the ticket of a transfer from this chain, or empty if it has no such
-   * record. Only families with {@link Family#tickets} have records, which outlast their blocks.
+   * Returns the TokenBridge's record of a transfer from this chain, or empty if it has none. The
+   * ticket is the name of that record. Only families with {@link Family#tickets} have records,
+   * which outlast their blocks.
    *
    * @param sentIn the transaction, which may be needed to name the sender
    */

@@ -23,8 +23,9 @@ import java.util.Optional;
 public interface TokenPlanner {
 
   /**
-   * Plans the binding of a remote token bridge, as the administrator. Transfers to it get at least
-   * the given arrival gas from the start, and also if it is bound already.
+   * Plans the administrator's registration of a remote chain's TokenBridge. The plan also ensures
+   * that transfers to it are executed with at least {@code arrivalGas}: from the first transfer on,
+   * and even if that TokenBridge is registered already.
    */
   Plan bindPeer(RsmId remote, BridgeAddress bridge, long arrivalGas, String description)
       throws IOException;
@@ -36,8 +37,8 @@ public interface TokenPlanner {
   Change registerWrapped(TokenId token, Wrapping wrapping, String description) throws IOException;
 
   /**
-   * Returns the call that allows deposits of an original token. Its description gains the remote
-   * chain, unless the call serves all chains.
+   * Returns the call that allows deposits of an original token. The remote chain's name is appended
+   * to the description, unless the call allows deposits to all chains.
    */
   Change allowDeposits(BridgeAddress token, RsmId remote, String description) throws IOException;
 
@@ -45,9 +46,9 @@ public interface TokenPlanner {
   Change setLimit(LocalToken token, RsmId from, Rate rate, String description) throws IOException;
 
   /**
-   * Returns the call that sets the first limit of a token, which need not be registered yet. It
-   * counts as done while the token has any limit. The choice of no limit is also done once it is
-   * recorded.
+   * Returns the call that sets the first rate limit of a token, which need not be registered yet.
+   * It counts as done while the token has any limit. If the rate means no limit, the call also
+   * counts as done once the chain has recorded that choice.
    *
    * @param form the form that the token has or will have on this chain
    * @param registration this planner's call that registers the token
@@ -57,8 +58,8 @@ public interface TokenPlanner {
       throws IOException;
 
   /**
-   * Returns the payment that raises the {@link TokenBridgePort#freeSlots} to a number, or empty if
-   * there are none to raise.
+   * Returns the payment after which {@code free} more transfers from a chain can be delayed, or
+   * empty if the chain does not limit their number. See {@link TokenBridgePort#freeSlots}.
    */
   default Optional<Change> provideSlots(RsmId from, long free) throws IOException {
     return Optional.empty();
@@ -97,7 +98,8 @@ public interface TokenPlanner {
   }
 
   /**
-   * Plans the rejection of a route's transfer to this chain, after which its source refunds it.
+   * Plans to record permanently that a token route will not pay a transfer to this chain. The
+   * transfer's source then refunds it.
    *
    * @throws Refusal if this account cannot make the call
    */
@@ -105,7 +107,11 @@ public interface TokenPlanner {
     throw new Refusal("this chain has no token routes");
   }
 
-  /** Returns empty unless a route's payout is due and refused, and this account may end it. */
+  /**
+   * Returns how this account can cancel a token route's payout that is due, but that the token or
+   * the recipient refuses. Returns empty for any other payout, and if this account may not cancel
+   * it.
+   */
   default Optional<RefusedPayout> cancelRefused(Payout payout) throws IOException {
     return Optional.empty();
   }
@@ -114,7 +120,8 @@ public interface TokenPlanner {
   Plan cancelPayout(String name) throws IOException;
 
   /**
-   * Finds a transfer that the payer has sent without its entry, if the TokenBridge keeps records.
+   * Finds a transfer that this account has sent, in the TokenBridge's records and without reading
+   * its entry. Returns empty if the TokenBridge keeps no records.
    */
   default Optional<TransferEntry> ownTransfer(MessageId id) throws IOException {
     return Optional.empty();

@@ -7,7 +7,10 @@ import dev.mallard.operations.family.model.transfer.TransferPlan;
 import java.io.IOException;
 import java.util.function.Consumer;
 
-/** Plans one key's transfers, over the TokenBridge or a route, and its purchases of gas. */
+/**
+ * Plans one key's transfers, over the TokenBridge or a token route, and its purchases of another
+ * chain's native token from a gas pool.
+ */
 public interface TransferPlanner {
   /**
    * Returns the steps that send a prepared transfer.

@@ -20,7 +20,8 @@ public interface ChainDescriptor {
   String FAMILY_KEY = "family";
 
   /**
-   * The family of a file without that key. Its files omit the key, which earlier releases reject.
+   * The family of a chain file that has no {@link #FAMILY_KEY}. This family's files omit that key,
+   * because earlier releases reject it.
    */
   String DEFAULT_FAMILY = "evm";
 
@@ -78,7 +79,9 @@ public interface ChainDescriptor {
         .anyMatch(contracts -> contracts.contains(address));
   }
 
-  /** Returns a copy with other lists, if the family has token routes and gas pools. */
+  /**
+   * Returns a copy that lists other token routes and gas pools, if the family has such contracts.
+   */
   default ChainDescriptor with(ListedApplications listed) {
     return this;
   }

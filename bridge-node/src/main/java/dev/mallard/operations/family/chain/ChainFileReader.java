@@ -75,7 +75,8 @@ public final class ChainFileReader {
 
   /**
    * Returns whether the file's own {@code rpc} has a password, path or query, and is not declared
-   * as its {@code public-rpc}. Release 0.1.0 wrote such files. A pipe is left unread.
+   * as its {@code public-rpc}. Release 0.1.0 wrote such files. If the path is not a regular file,
+   * such as a pipe, it is not read and the result is false.
    */
   public static boolean mayHoldSecret(Path file) throws IOException {
     List<Mistake> ignored = new ArrayList<>();

@@ -7,9 +7,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Names a chain in a text whose author has only its id. The names are those in the chain files that
- * the running command has read. Other threads know them only through {@link #inherit} or {@link
- * #shareWithProcess}.
+ * Looks up a chain's name for code that builds a text, but has only the chain's id. The names are
+ * those in the chain files that the running command has read. Other threads know them only through
+ * {@link #inherit} or {@link #shareWithProcess}.
  *
  * <p>An id is any value that prints as a decimal number. Never use these texts as identifiers, or
  * store them on a chain.
@@ -23,20 +23,23 @@ public final class ChainNames {
 
   private ChainNames() {}
 
-  /** Returns the scope of one command, which knows no names yet. */
+  /** Returns a new, empty scope for the chain names that one command learns. */
   public static ScopedValue.Carrier newScope() {
     return ScopedValue.where(NAMED, new ConcurrentHashMap<>());
   }
 
-  /** Returns a task that knows the caller's names on any thread. */
+  /**
+   * Wraps a task so that it sees the chain names that the caller knows, on whichever thread it
+   * runs.
+   */
   public static <T> Callable<T> inherit(Callable<T> task) {
     var scope = ScopedValue.where(NAMED, NAMED.orElse(new ConcurrentHashMap<>(shared)));
     return () -> scope.call(task::call);
   }
 
   /**
-   * Runs a task, during which all threads outside a command know the caller's names. This suits a
-   * node, which has its process to itself.
+   * Runs a task, during which all threads outside a command's scope see the chain names that the
+   * caller knows. This suits a bridge node, which has its process to itself.
    */
   public static <T, X extends Exception> T shareWithProcess(ScopedValue.CallableOp<T, X> task)
       throws X {
@@ -48,7 +51,10 @@ public final class ChainNames {
     }
   }
 
-  /** Records a chain's name, if it has one. Its first name wins, as its first file does. */
+  /**
+   * Records a chain's name, if it has one. If several chain files describe the chain, the first
+   * name is kept, just as the first file is used.
+   */
   public static void learn(RsmId id, ChainListing listing) {
     if (NAMED.isBound() && listing.name().isPresent()) {
       NAMED.get().putIfAbsent(id.toString(), new Named(listing.name().get(), listing.label(id)));

@@ -45,7 +45,8 @@ public record ListedApplications(List<BridgeAddress> routes, List<BridgeAddress>
   }
 
   /**
-   * Returns a chain file's lines. An empty list has none, because earlier releases reject its key.
+   * Returns the two lists as lines of a chain file. An empty list is omitted, because earlier
+   * releases reject its key.
    */
   public String toToml() {
     return line(

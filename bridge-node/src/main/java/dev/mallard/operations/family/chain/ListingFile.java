@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 
 /**
  * Edits the lists of token routes and gas pools in a chain file. All other text stays as it is, so
- * undoing a change restores the fingerprint, and a node can still read its private RPC URL.
+ * undoing a change restores the file's {@link Fingerprint}, and a node can still read its private
+ * RPC URL.
  */
 public record ListingFile(Path path) {
   private static final Pattern LISTS =

@@ -14,7 +14,10 @@ public record AcceptedRisks(List<String> codes, Consumer<String> out) {
     return codes.contains(code);
   }
 
-  /** Prints the findings, and returns true if none of them refuses. */
+  /**
+   * Prints the findings, and returns whether the command may go on: each failure among them must be
+   * a risk that the user has accepted.
+   */
   public boolean review(List<Finding> findings) {
     findings.forEach(finding -> out.accept("  " + finding.detail() + " " + finding.remedy()));
     List<Finding> refusals =

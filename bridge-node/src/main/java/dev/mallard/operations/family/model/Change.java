@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.util.OptionalLong;
 
 /**
- * One administrative call to a contract. Its progress is read from the chain, so all parties run
- * the same command.
+ * One administrative call to a contract. Its progress is read from the chain, so the administrator,
+ * or each validator that votes on the call in the chain's council, runs the same command.
  */
 public interface Change {
   /** The progress of a change. */

@@ -40,7 +40,7 @@ public record Finding(
    * released in JSON, and listed in docs/reference/CODES.md.
    */
   public enum Code implements FindingCode {
-    // An endpoint of the local chain.
+    // Checks of an RPC endpoint of the local chain.
     RPC_RESPONSE,
     RPC_CHAIN_ID,
     RPC_PROBE,
@@ -48,7 +48,7 @@ public record Finding(
     RPC_FINALITY,
     CONNECTOR,
 
-    // One deployment.
+    // Checks of the contracts on one chain.
     CONTRACT_ADDRESS,
     CONTRACTS_VERSION,
     DEPLOYMENT,
@@ -58,7 +58,7 @@ public record Finding(
     STAKE_MODULE,
     COUNCIL,
 
-    // A connection between two chains.
+    // Checks of a connection between two chains.
     /** A step of {@code mallard connect} is outstanding, and nothing else is wrong. */
     CONNECT_UNFINISHED,
     NOT_COMPARED,
@@ -72,7 +72,7 @@ public record Finding(
     FREE_MESSAGES,
     ARRIVAL_GAS,
 
-    // A node.
+    // Checks of a bridge node.
     CHAIN_SETTING,
     REMOTE_MISSING,
     BRIDGE_KEY,

@@ -34,7 +34,10 @@ public record Plan(
   /** How the executor treats a plan's transactions. Each constant includes the one before it. */
   public enum Handling {
     ORDINARY,
-    /** Every step counts as {@linkplain Step#isGuarded guarded}. */
+    /**
+     * Every step counts as {@linkplain Step#isGuarded guarded}: a repeated command checks and plans
+     * it again before it sends anything.
+     */
     GUARDED,
     /**
      * The transactions replace the account's pending ones, as those of {@code mallard pause} do.
@@ -65,7 +68,10 @@ public record Plan(
     IOException explain(Step step, IOException failure);
   }
 
-  /** Checks a chain or writes a file, and sends nothing. It throws to prevent what follows. */
+  /**
+   * An action that runs before any step is sent, such as checking a chain or writing a file. It
+   * sends nothing, and throws to prevent what follows.
+   */
   @FunctionalInterface
   public interface Preparation {
     void run() throws IOException;
@@ -76,13 +82,16 @@ public record Plan(
     return new Plan(payer, value, changed, preparations, handling);
   }
 
-  /** Returns this plan with at least the given handling. */
+  /** Returns this plan with the stricter of its own {@link Handling} and the given one. */
   public Plan handled(Handling least) {
     Handling stricter = least.compareTo(handling) > 0 ? least : handling;
     return new Plan(payer, value, steps, preparations, stricter);
   }
 
-  /** Returns this plan as a guarded one, with a preparation that precedes the existing ones. */
+  /**
+   * Returns this plan with a preparation that runs before the existing ones. The result is at least
+   * {@link Handling#GUARDED}.
+   */
   public Plan after(Preparation first) {
     List<Preparation> all = Stream.concat(Stream.of(first), preparations.stream()).toList();
     return new Plan(payer, value, steps, all, handling).handled(Handling.GUARDED);
@@ -145,8 +154,8 @@ public record Plan(
   }
 
   /**
-   * Returns whether a failure of this plan has left a transaction for which the payer's later ones
-   * would wait.
+   * Returns whether a failure of this plan has left a transaction pending, behind which the payer's
+   * later transactions would have to wait.
    */
   public boolean blocksPayer(IOException failure) {
     return failure instanceof PendingException;

@@ -2,7 +2,10 @@ package dev.mallard.operations.family.model;
 
 import java.io.IOException;
 
-/** Signals that a connection must stop until the administrator acts. It is never retried. */
+/**
+ * Signals that an operation cannot go on until a user or an administrator acts. Unlike other
+ * failures, it is not retried automatically.
+ */
 public class Refusal extends IOException {
   private static final long serialVersionUID = 1L;
 

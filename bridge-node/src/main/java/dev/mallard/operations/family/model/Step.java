@@ -92,14 +92,18 @@ public record Step(
         description, Stream.concat(permanentEffects.stream(), Stream.of(effect)).toList());
   }
 
-  /** Returns this step, which is recorded like an ordinary one despite its permanent effects. */
+  /**
+   * Returns this step with {@link #isGuarded} off despite its permanent effects, so that its
+   * transaction is recorded like an ordinary one.
+   */
   public Step unguarded() {
     return new Step(description, cost, isDone, work, sent, permanentEffects, payment, label, false);
   }
 
   /**
-   * Returns this step with an identity that one account's equal payments share. It is stored, so it
-   * must not depend on names, or on how the user has spelled the payment.
+   * Returns this step marked as a payment. Equal payments of one account have the same identity,
+   * which lets a later run detect a repeat. The identity is stored, so it must not depend on names,
+   * or on how the user has spelled the payment.
    */
   public Step paying(String identity) {
     return new Step(
@@ -109,7 +113,7 @@ public record Step(
   /**
    * Returns this step with a label, by which a repeated command finds its one transaction in the
    * records. Labels are stored, so they must never change. A step that has a label keeps it,
-   * because its planner looks for that one.
+   * because its planner searches the records for that label.
    */
   public Step labelled(String name) {
     String kept = label.isEmpty() ? name : label;

@@ -19,7 +19,10 @@ public sealed interface Work {
    * @param <R> its result, such as a receipt
    */
   non-sealed interface PlannedTransaction<R> extends Work {
-    /** Returns this transaction with a receiver of its result. It ends an exported file. */
+    /**
+     * Returns this transaction with a handler that receives its result. If it is exported for
+     * offline signing, it is the last one in its file, because its result is not known yet.
+     */
     default Work then(Handler<R> handler) {
       return new WithResult<>(this, handler);
     }

@@ -18,7 +18,10 @@ public record Acknowledgement(TokenId token, BigInteger amount) {
 
   private static final String NATIVE = "native";
 
-  /** A sum of forged amounts can exceed 256 bits. */
+  /**
+   * The pattern of CHAIN:TOKEN:AMOUNT. It allows 100 digits for the amount, because a sum of forged
+   * amounts can exceed 256 bits.
+   */
   private static final Pattern FORM =
       Pattern.compile("([0-9]+):(native|0x\\p{XDigit}{40}):([1-9][0-9]{0,99})");
 
@@ -49,7 +52,10 @@ public record Acknowledgement(TokenId token, BigInteger amount) {
         + amount;
   }
 
-  /** Returns the value with the connection's other chain, which suits any number of chains. */
+  /**
+   * Returns the {@link #value} followed by the connection's other chain. This form is unambiguous
+   * with any number of chains.
+   */
   public String valueWith(RsmId otherChain) {
     return value() + "@" + otherChain;
   }

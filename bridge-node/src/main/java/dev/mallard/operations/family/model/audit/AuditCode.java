@@ -7,7 +7,7 @@ import dev.mallard.operations.family.model.FindingCode;
  * released: the JSON of these commands has only each finding's sentence, listed by severity.
  */
 public enum AuditCode implements FindingCode {
-  // A chain and its contracts.
+  // Findings about a chain and its contracts.
   STAKE_COVERAGE,
   NO_FREE_SLOT,
   ADMINISTRATOR,
@@ -16,18 +16,21 @@ public enum AuditCode implements FindingCode {
   SET_EXPIRED,
   NOT_CONNECTED,
 
-  // A stream.
+  // Findings about a stream.
   STREAM_DIVERGED,
   STREAM_UNCHECKED,
   REORG,
   REORG_UNCHECKED,
   STREAM_HALTED,
-  /** A node that was asked for its halts gave no status, or belongs to another bridge. */
+  /**
+   * A bridge node that was asked whether it has halted a stream gave no status, or belongs to
+   * another bridge.
+   */
   NODE_UNCHECKED,
   /** Entries could not be read, so the amounts in flight are not known exactly. */
   ENTRIES_UNREAD,
 
-  // A token of the TokenBridge.
+  // Findings about a token of the TokenBridge.
   /** The booked escrow is less than the wrapped supply plus the amounts in flight. */
   ESCROW_DEFICIT,
   ESCROW_EXCESS,
@@ -46,12 +49,15 @@ public enum AuditCode implements FindingCode {
   ACKNOWLEDGEMENT,
   WRITE_OFF,
 
-  // A token route or a gas pool.
+  // Findings about a token route or a gas pool.
   CREATION,
   OWNER_CHANGED,
   UNREADABLE,
   UNLISTED,
-  /** Two linked contracts disagree, or a link is missing or closed. */
+  /**
+   * A token route's or gas pool's contracts on two chains disagree, or the connection between them
+   * is missing or closed.
+   */
   LINK,
   LINK_UNCHECKED,
   PAUSED,
@@ -64,7 +70,7 @@ public enum AuditCode implements FindingCode {
   ROUTE_BALANCE_UNKNOWN,
   MINTING,
   ZERO_LIMIT,
-  /** A lock, a reserve or a pool cannot pay all that may be asked of it. */
+  /** A token route or a gas pool holds too few tokens to pay all that may be asked of it. */
   LOW_FUNDS,
   POOL_RATE,
   POOL_CAP,

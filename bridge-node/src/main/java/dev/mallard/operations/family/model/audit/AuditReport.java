@@ -286,9 +286,9 @@ public record AuditReport(
     }
 
     /**
-     * Returns how much of the claims on this token has no backing: a negative {@link #difference},
-     * plus what is missing from the TokenBridge's balance. Deposits and redemptions do not change
-     * it. A frozen or unknown balance is not missing.
+     * Returns how much of what holders are owed in this token has no backing: a negative {@link
+     * #difference}, plus what is missing from the TokenBridge's balance. Deposits and redemptions
+     * do not change it. A frozen or unknown balance is not missing.
      */
     public BigInteger unbacked() {
       return origin.missing().add(difference().negate().max(BigInteger.ZERO));

@@ -23,7 +23,10 @@ public record CodeCheck(
     RELEASED,
     /** The code is unknown, but an operator or a later release may have supplied it. */
     UNKNOWN,
-    /** The code must be a release's, but it is missing or claims a later version. */
+    /**
+     * The contract is expected to have a release's code, but the RPC lacks its code, or it reports
+     * a later version than this program knows.
+     */
     UNVERIFIED,
     /** The code is unknown, and no honest deployment has it. */
     MISMATCH

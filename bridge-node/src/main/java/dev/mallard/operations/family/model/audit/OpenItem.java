@@ -3,18 +3,25 @@ package dev.mallard.operations.family.model.audit;
 import dev.mallard.chain.model.Payout;
 import dev.mallard.stake.Hash32;
 
-/** Something that waits on a chain for a retry or a claim, and may end in a refund. */
+/**
+ * Something that waits on a chain for a further transaction, such as a retry, and may end in the
+ * refund of a transfer.
+ */
 public sealed interface OpenItem {
   /**
-   * The incoming entry {@code entry} answers the outgoing {@code message}, and its callback failed.
+   * A receipt whose callback to the sender failed. {@code entry} is the index of the incoming
+   * receipt, and {@code message} that of the outgoing message which it answers.
    */
   record FailedAnswer(long entry, long message) implements OpenItem {}
 
-  /** An incoming answer or cancellation that is kept by its hash. It may be a third chain's. */
+  /**
+   * An incoming receipt, or report of a cancelled payout, that is stored for a retry and known only
+   * by its hash. It may have come from a third chain.
+   */
   record KeptEntry(Hash32 hash) implements OpenItem {}
 
   /**
-   * An open claim ([DLV-6]).
+   * An unsettled right to the refund of a transfer whose payout was cancelled ([DLV-6]).
    *
    * @param cause the incoming entry that led to it
    * @param subject the hash of a sent entry, or the id of a refund that this chain has cancelled
@@ -24,7 +31,10 @@ public sealed interface OpenItem {
   /** The payout of an incoming entry is cancelled, and the cancellation is not sent yet. */
   record DeferredCancellation(Hash32 cause) implements OpenItem {}
 
-  /** A refund for which the escrow or the reserve had too little. */
+  /**
+   * A refund that waits because the contract held too few tokens to pay it, in its escrow or its
+   * reserve.
+   */
   record UnfundedRefund(TokenEntry.Amount amount, Payout payout) implements OpenItem {}
 
   /** Further items that exist, but cannot be listed. */

@@ -16,11 +16,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A listed route's contract at one block, and its history with the other chain of a connection.
- * Amounts are in this chain's unit.
+ * The state of a listed token route's contract at one block, and its history with the other chain
+ * of a connection. Amounts are in this chain's unit.
  *
- * @param limit on the payouts that the other chain causes; empty for a capacity of zero
- * @param holding empty unless the contract is a lock or a reserve
+ * @param limit the rate limit on the payouts that the other chain causes; empty for a capacity of
+ *     zero
+ * @param holding empty unless the contract locks the token, or pays from a reserve of the native
+ *     token
  * @param sent the transfers to the other chain, by their index
  * @param payments the payouts and refunds that the other chain has caused, the paid ones first
  * @param rejections for the key of each rejected transfer, the newest message that reports it
@@ -80,7 +82,8 @@ public record RouteAccounts(
   }
 
   /**
-   * The tokens of a lock or a reserve, for all of its chains.
+   * The funds of a route's contract that locks its token, or pays from a reserve of the native
+   * token. The amounts cover all of its remote chains.
    *
    * @param balance empty if the token does not report it, and {@code balanceFailure} then says why
    * @param owed what the contract has taken, less what it has paid

@@ -1,7 +1,8 @@
 package dev.mallard.operations.family.model.audit;
 
 /**
- * How much of each route's history an audit checks. A route with more is unverified.
+ * How much of each token route's history an audit checks. A route with a longer history is reported
+ * as unverified.
  *
  * @param records the newest records of each kind that are kept, which bounds the memory
  * @param waiting the newest waiting payouts that are read, each with up to three requests

@@ -13,12 +13,14 @@ import java.util.OptionalInt;
 import java.util.SequencedMap;
 
 /**
- * The audit of a listed route's contract, for one connection. Amounts are in this chain's unit.
+ * The audit of a listed token route's contract, for one connection. Amounts are in this chain's
+ * unit.
  *
  * @param token zero for the native token
- * @param limit on the payouts that the connection's other chain causes; empty for a capacity of
- *     zero
- * @param holding empty unless the contract is a lock or a reserve
+ * @param limit the rate limit on the payouts that the connection's other chain causes; empty for a
+ *     capacity of zero
+ * @param holding empty unless the contract locks the token, or pays from a reserve of the native
+ *     token
  * @param waiting the payouts and refunds that the other chain has caused
  * @param awaitingRejection the transfers to the other chain that have failed there, and are
  *     refunded only once an account has that chain send a rejection
@@ -40,7 +42,7 @@ public record RouteReport(
     List<Unsettled> inFlight) {
 
   /**
-   * A link with another chain.
+   * The token route's connection to its contract on one other chain.
    *
    * @param audited whether this audit has compared the link's transfers
    */
@@ -52,7 +54,7 @@ public record RouteReport(
       boolean paused,
       boolean audited) {}
 
-  /** A link's rate limit. */
+  /** The rate limit on the payouts that one remote chain causes. */
   public record Limit(BigInteger capacity, BigInteger perSecond) {}
 
   /**

@@ -7,9 +7,10 @@ import dev.mallard.stake.RsmId;
 import java.util.List;
 
 /**
- * The findings of an audit that concern only one listed route's contract.
+ * The findings of an audit that concern only one listed token route's contract.
  *
- * @param isComplete false if records that the checks need, also its peer's, were not read
+ * @param isComplete false if the audit did not read all records that the checks need, of this
+ *     contract or of its counterpart on the other chain
  */
 public record RouteVerdict(
     RsmId chain, BridgeAddress address, List<Finding> findings, boolean isComplete) {

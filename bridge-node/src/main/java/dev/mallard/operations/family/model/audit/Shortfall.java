@@ -6,7 +6,7 @@ import java.math.BigInteger;
 import java.util.Optional;
 
 /**
- * The amount by which the claims on a token exceed its backing.
+ * The amount by which a token's backing falls short of what its holders are owed.
  *
  * @param chain the token's origin chain
  * @param token its address there; zero for the native token

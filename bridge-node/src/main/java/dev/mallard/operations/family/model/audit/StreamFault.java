@@ -14,7 +14,10 @@ import dev.mallard.stake.StreamId;
  *     if the cause is not known
  */
 public record StreamFault(StreamId stream, Finding finding, boolean isReorg) {
-  /** Names the page about a reorg of finalized blocks. */
+  /**
+   * A reference to the section of the manual about a reorg of finalized blocks, for use in
+   * remedies.
+   */
   public static final String REORG_RUNBOOK =
       "\"Recover from a reorg of finalized blocks\" in docs/operate/TROUBLESHOOTING.md";
 
@@ -58,7 +61,10 @@ public record StreamFault(StreamId stream, Finding finding, boolean isReorg) {
         /* isReorg= */ true);
   }
 
-  /** Returns the fault for a node's halt. Without a reorg, it may affect only that node. */
+  /**
+   * Returns the fault for a stream that a bridge node has halted. Unless a reorg caused the halt,
+   * it may affect only that node, and is only a warning.
+   */
   public static StreamFault ofHalt(StreamId stream, String text, boolean isReorg) {
     Severity severity = isReorg ? Severity.ERROR : Severity.WARNING;
     return new StreamFault(stream, AuditCode.STREAM_HALTED.finding(severity, text, ""), isReorg);
@@ -69,15 +75,19 @@ public record StreamFault(StreamId stream, Finding finding, boolean isReorg) {
     return finding.sentence();
   }
 
-  /** Returns the finding that the stream's ends disagree, for a transfer on it or its reverse. */
+  /**
+   * Returns this fault as a quote's finding that the stream's Inbox and Outbox disagree. The quoted
+   * transfer may use this stream or the opposite one.
+   */
   public Finding asDivergence(StreamId transfer, boolean refuses) {
     String remedy = effect(transfer) + "`mallard audit` shows the details.";
     return QuoteCode.STREAM_DIVERGED.riskIf(refuses, StreamWarning.sentence(text()), remedy);
   }
 
   /**
-   * Returns the finding that a node has halted the stream, for a transfer on it or its reverse. A
-   * halt for another cause than a reorg may be that node's alone, and at most delays the transfer.
+   * Returns this fault as a quote's finding that a node has halted the stream. The quoted transfer
+   * may use this stream or the opposite one. A halt for another cause than a reorg may affect only
+   * that node, and at most delays the transfer.
    */
   public Finding asHalt(StreamId transfer, boolean isDeposit) {
     boolean refuses = isReorg && (isDeposit || stream.equals(transfer));

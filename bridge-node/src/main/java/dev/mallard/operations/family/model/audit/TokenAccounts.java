@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A token bridge's accounts with one remote chain, after one block. All amounts are in the unit of
- * the token's origin chain.
+ * A TokenBridge's registered tokens and unsettled amounts for one remote chain, after one block.
+ * All amounts are in the unit of the token's origin chain.
  *
  * @param originTokens this chain's tokens that are registered for deposits
  * @param wrappedTokens the origin addresses of the remote chain's tokens that are wrapped here
@@ -65,8 +65,9 @@ public record TokenAccounts(
   }
 
   /**
-   * Joins the two values by which a bridge matches an answer with a transfer, as {@code
-   * SystemPayload.refundOf} does.
+   * Returns the id of a transfer's refund: the hash of the transfer's index and its payload's
+   * digest, as in {@code SystemPayload.refundOf}. A TokenBridge matches a receipt with a transfer
+   * by this id.
    */
   public static Hash32 refundId(long index, Hash32 payloadDigest) {
     byte[] words = new byte[2 * Hash32.HASH_BYTES];
@@ -75,7 +76,7 @@ public record TokenAccounts(
     return KeccakAccumulator.keccak(words);
   }
 
-  /** An issuer's evident action against the bridge's holding. */
+  /** What a token's issuer has visibly done to the tokens that the TokenBridge holds. */
   public enum IssuerAction {
     FROZEN,
     CLAWED_BACK,

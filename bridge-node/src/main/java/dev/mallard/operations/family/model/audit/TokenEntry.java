@@ -30,7 +30,7 @@ public sealed interface TokenEntry {
    */
   record Transfer(long index, Hash32 hash, Hash32 refund, Amount amount) implements TokenEntry {}
 
-  /** An answer that refunds a transfer that was sent in the opposite direction. */
+  /** A receipt that causes the refund of a transfer that was sent in the opposite direction. */
   record Answer(long index, Hash32 hash, Hash32 refund, Amount amount, OutboxEntry whole)
       implements TokenEntry {}
 

@@ -8,7 +8,10 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 
-/** The steps of a claim, in the same words on every family. */
+/**
+ * The texts of {@code mallard claim}, which collects refunds and delayed payouts. They are the same
+ * on every family.
+ */
 public final class ClaimText {
   private ClaimText() {}
 

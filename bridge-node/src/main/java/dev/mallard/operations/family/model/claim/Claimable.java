@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * An amount that the bridge may owe a holder: an open claim, a delayed payout, or a cancelled
- * payout whose claim is not open yet.
+ * An amount that the bridge may owe a holder, and that {@code mallard claim} collects. It is a
+ * delayed payout, or the refund of a transfer whose payout was cancelled. The right to such a
+ * refund is called a claim, and may not be open yet.
  */
 public sealed interface Claimable {
   /**
@@ -41,16 +42,17 @@ public sealed interface Claimable {
   record Refused(String why) implements Claimable {}
 
   /**
-   * A route's refused payout, which only its recipient can cancel for now.
+   * A token route's payout that the token or the recipient refuses, and that only its recipient can
+   * cancel for now.
    *
    * @param why sentences that give the reason and the next step
    */
   record Waiting(String why) implements Claimable {}
 
   /**
-   * A step that collects nothing yet.
+   * A transaction that must come first, and that collects no tokens yet.
    *
-   * @param outcome reads the state after the step
+   * @param outcome reads what is owed once that transaction has executed
    */
   record Preparation(Due step, Outcome outcome) implements Claimable {}
 

@@ -43,12 +43,18 @@ public record LoggedEntry(StreamId stream, OutboxEntry entry, Hash32 acc) {
         : Optional.empty();
   }
 
-  /** Returns the payload of an answer, unless it is too short to name its message and sender. */
+  /**
+   * Returns this entry's payload as a receipt. It is empty if the entry is no receipt, or is too
+   * short to name the answered message and its sender.
+   */
   public Optional<AnswerPayload> answer() {
     return entry.payload().size() < ANSWER_HEAD_BYTES ? Optional.empty() : AnswerPayload.of(entry);
   }
 
-  /** Returns whether this is the transfer itself, its answer, or the cancellation of its payout. */
+  /**
+   * Returns whether this entry is the given transfer itself, its receipt, or the cancellation of
+   * its payout.
+   */
   public boolean isAbout(TransferEntry transfer) {
     if (stream.equals(transfer.id().stream())) {
       return id().equals(transfer.id());

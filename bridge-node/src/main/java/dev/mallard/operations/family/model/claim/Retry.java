@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * The retry of an entry that an Inbox keeps.
+ * A new attempt to execute a failed entry that an Inbox has stored.
  *
  * @param name the entry, as in "message 1-2-7"
  * @param obstacle why the plan would fail now

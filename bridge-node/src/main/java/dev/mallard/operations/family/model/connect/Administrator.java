@@ -5,7 +5,10 @@ import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 import dev.mallard.stake.RsmId;
 import java.util.Optional;
 
-/** The kind of administrator of a chain, which alone can replace an expired remote set. */
+/**
+ * The kind of a chain's administrator, the only account that can replace an expired remote
+ * validator set.
+ */
 public sealed interface Administrator {
   /**
    * An account that signs for itself.

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The links between two chains' gateways for applications, as one key finds them.
+ * Whether two chains' ERC-7786 gateway contracts are linked, that is, know each other's address,
+ * and which of the missing links one key can create.
  *
  * @param state a sentence that reports them
  * @param plans the missing links that the key can create now

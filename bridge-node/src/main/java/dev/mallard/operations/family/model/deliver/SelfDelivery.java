@@ -65,7 +65,7 @@ public final class SelfDelivery {
     obstacles.remove(index);
   }
 
-  /** Describes the entries that the plan had to leave without an outcome. */
+  /** Describes the entries that the Inbox has accepted, but that the plan could not execute. */
   public List<String> leftPending() {
     return obstacles.keySet().stream().limit(NOTES_MAX).map(this::describePending).toList();
   }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A probe's findings about a chain.
+ * The result of checking whether a chain can run a bridge, before any contract is deployed.
  *
  * @param headline names the chain and its node
  * @param chain the chain id; empty if it is chosen at deployment

@@ -20,7 +20,7 @@ public final class DefaultRules {
   /** How long a bond stays slashable once no other chain trusts its key. */
   public static final Duration EVIDENCE_PERIOD = Duration.ofDays(7);
 
-  /** The delay between announcing and replacing a remote validator set. */
+  /** The waiting period between announcing and replacing a remote validator set. */
   public static final Duration NOTICE = Duration.ofDays(30);
 
   /** The period in which new bonds may increase the stake by a tenth. */

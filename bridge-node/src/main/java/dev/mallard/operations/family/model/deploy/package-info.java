@@ -1,4 +1,7 @@
-/** The options and results of probing a chain and deploying the contracts. */
+/**
+ * The options and results of checking whether a chain can run a bridge, and of deploying the
+ * contracts.
+ */
 @NullMarked
 package dev.mallard.operations.family.model.deploy;
 

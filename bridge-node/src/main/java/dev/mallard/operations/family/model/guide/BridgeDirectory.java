@@ -34,8 +34,9 @@ public record BridgeDirectory(
   }
 
   /**
-   * Returns a copy that keeps what an earlier directory listed, if this one is incomplete. Clients
-   * can return only a listed token, and must be able to while its origin chain is unreachable.
+   * Returns a copy that also has the tokens and routes of an earlier directory, if this one is
+   * incomplete. A client can send a wrapped token back to its origin chain only if the directory
+   * lists it, and that must stay possible while the origin chain is unreachable.
    */
   public BridgeDirectory completedBy(BridgeDirectory earlier) {
     if (isComplete) {
@@ -148,7 +149,10 @@ public record BridgeDirectory(
   /** A token on a chain that numbers its assets. The native token's id is 0. */
   public record Asset(RsmId chain, String id, int decimals) {}
 
-  /** A token route, whose issuer has chosen its symbol and name. */
+  /**
+   * A token route: the contracts, one on each chain, with which an issuer moves its own token. The
+   * issuer has chosen the symbol and the name.
+   */
   public record Route(String symbol, String name, List<RouteEnd> at) {}
 
   /**

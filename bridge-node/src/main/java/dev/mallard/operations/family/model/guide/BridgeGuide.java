@@ -23,8 +23,8 @@ public interface BridgeGuide extends AutoCloseable {
   List<RsmId> chains();
 
   /**
-   * Returns the public RPCs that the web UI calls itself, because their chains' wallets only sign.
-   * Does not block.
+   * Returns the public RPC URLs that the web UI calls directly, because the wallets of those chains
+   * only sign and send no requests. Does not block.
    */
   default List<URI> browserRpcs() {
     return List.of();
@@ -64,8 +64,9 @@ public interface BridgeGuide extends AutoCloseable {
       throws IOException;
 
   /**
-   * Returns a route's state of a transfer's payout or refund. It is empty if the route is unlisted,
-   * or has recorded neither a waiting payout nor an outcome, which a lagging RPC also causes.
+   * Returns whether a token route still holds a transfer's payout or refund, or has settled it. It
+   * is empty if the route is unlisted, or has recorded neither a waiting payout nor an outcome,
+   * which a lagging RPC also causes.
    *
    * @param chain the transfer's source or destination, which must be among {@link #chains}
    * @throws IOException if that chain is unreachable

@@ -42,7 +42,7 @@ public record EscrowCover(
     BONDS,
     /** A staking module holds the stake, so nothing can be slashed. */
     STAKING_MODULE,
-    /** The remote chain is a ledger, which has no bonds. */
+    /** The remote chain is a system without contracts, such as etcd, and has no bonds. */
     LEDGER,
     /** The remote Outbox does not know this chain's Inbox yet, so no forgery can be reported. */
     NOT_REPORTABLE,

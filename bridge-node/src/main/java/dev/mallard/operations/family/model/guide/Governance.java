@@ -35,7 +35,10 @@ public record Governance(String version, List<Notice> notices) {
      * refuses deposits until the announcement is withdrawn.
      */
     LAPSED,
-    /** A rewind of the Inbox has begun and is not complete yet. */
+    /**
+     * The Inbox is being set back to its last genuine delivery after a forgery, and that is not
+     * complete yet.
+     */
     REWIND,
     /**
      * A remote validator set has expired, or is about to; or this chain's last set that the remote

@@ -44,7 +44,10 @@ public record Quote(
     Optional<Route> route,
     Optional<GasOffer> gas,
     boolean isDeposit) {
-  /** The refusals of a request from which no transaction can be built. */
+  /**
+   * The codes of the failures that a user cannot override, because no transaction can be built from
+   * the request.
+   */
   private static final Set<QuoteCode> INCOMPLETE =
       Set.of(
           QuoteCode.RECIPIENT_INCOMPLETE, QuoteCode.SENDER_INCOMPLETE, QuoteCode.AMOUNT_TOO_SMALL);
@@ -137,7 +140,10 @@ public record Quote(
     return warnings.stream().anyMatch(warning -> warning.is(code));
   }
 
-  /** Returns a copy whose refusals a holder can accept, if there is a transaction to send. */
+  /**
+   * Returns a copy in which failures become risks that the user can accept, except those that leave
+   * no transaction to send.
+   */
   public Quote withOverrides() {
     if (price.isEmpty() && gas.isEmpty()) {
       return this;
@@ -151,7 +157,10 @@ public record Quote(
             .toList());
   }
 
-  /** Returns a copy with further warnings. A pause comes first, and only once. */
+  /**
+   * Returns a copy with further warnings. Of all warnings about a pause, only the first is kept,
+   * and it is moved to the front.
+   */
   public Quote withWarnings(List<Finding> further) {
     List<Finding> all = Stream.concat(warnings.stream(), further.stream()).toList();
     Predicate<Finding> isPause = warning -> warning.is(QuoteCode.PAUSED);
@@ -217,8 +226,8 @@ public record Quote(
       BigInteger total) {}
 
   /**
-   * The arguments of {@code TokenBridge.send} that carry a longer address ([AVM-7]), with the data
-   * in hex.
+   * The arguments of {@code TokenBridge.send} for a recipient whose address has more than 20 bytes
+   * ([AVM-7]). The data is in hex.
    */
   public record Call(BridgeAddress recipient, long callGas, String data) {}
 }

@@ -12,7 +12,7 @@ import dev.mallard.operations.family.model.Severity;
  * error always refuses it.
  */
 public enum QuoteCode implements FindingCode {
-  // The connection and its streams.
+  // Findings about the connection and its streams.
   NOT_CONNECTED,
   PAUSED,
   BACKLOG,
@@ -21,15 +21,17 @@ public enum QuoteCode implements FindingCode {
   SET_EXPIRED,
   SET_REPLACEMENT,
   STREAM_HALTED,
-  /** The stream's two ends differ. */
+  /**
+   * The entries that the stream's Inbox has accepted differ from those that its Outbox has sent.
+   */
   STREAM_DIVERGED,
-  /** The stream's two ends could not be compared. */
+  /** The stream's Inbox could not be compared with its Outbox. */
   STREAM_UNCHECKED,
   /** The destination could not be read. */
   DESTINATION_UNCHECKED,
   DESTINATION_STALLED,
 
-  // The node that gives the quote.
+  // Findings about the bridge node that gives the quote.
   /** The node fails a health check. */
   NODE_UNWELL,
   /** The node reaches too few validators of a chain. */
@@ -37,7 +39,7 @@ public enum QuoteCode implements FindingCode {
   /** The node does not serve the stream. */
   ROUTE_UNTRACKED,
 
-  // The request.
+  // Findings about the request.
   PAYLOAD_TOO_LONG,
   UNSUPPORTED_FLAG,
   CALL_UNSUPPORTED,
@@ -50,7 +52,7 @@ public enum QuoteCode implements FindingCode {
   AMOUNT_TOO_SMALL,
   AMOUNT_TOO_LARGE,
 
-  // The sender and the recipient.
+  // Findings about the sender and the recipient.
   BALANCE,
   /** The sender's full address is missing. */
   SENDER_INCOMPLETE,
@@ -71,7 +73,7 @@ public enum QuoteCode implements FindingCode {
   /** Only {@code mallard transfer} reports this, so the REST API's schema lacks it. */
   GAS_UNAVAILABLE,
 
-  // The escrow and the rate limit.
+  // Findings about the escrow and the rate limit.
   /** The escrow has less than it owes, or than the transfer needs. */
   ESCROW_SHORT,
   ESCROW_FROZEN,
@@ -79,7 +81,7 @@ public enum QuoteCode implements FindingCode {
   LIMIT,
   LIMIT_FULL,
 
-  // A token route.
+  // Findings about a token route.
   ROUTE_CLOSED,
   AWAITS_VERIFIER,
   LIMIT_EXCEEDED,
@@ -90,7 +92,7 @@ public enum QuoteCode implements FindingCode {
   /** The token refuses for another reason than a limit. */
   TOKEN_REFUSES;
 
-  /** Returns a refusal that the sender can accept. */
+  /** Returns a finding that refuses the request unless the sender accepts this code. */
   public Finding risk(String detail, String remedy) {
     return finding(Severity.RISK, detail, remedy);
   }

@@ -59,7 +59,10 @@ public record StreamWarning(StreamId stream) {
         "The administrators of both chains must run `mallard connect`.");
   }
 
-  /** Warns that more would return than the destination has in escrow for the source. */
+  /**
+   * Returns the error for sending more wrapped tokens back to their origin chain than that chain
+   * has in escrow for the source.
+   */
   public Finding aboveEscrow() {
     return QuoteCode.AMOUNT_TOO_LARGE.error(
         ("The amount exceeds the escrow that " + chainLabel(stream.destination()))
@@ -102,7 +105,8 @@ public record StreamWarning(StreamId stream) {
 
   /**
    * Returns a warning that this node will not see the message, because it does not serve the
-   * stream. It refuses a deposit, because the node would not know of a halt.
+   * stream. For a deposit, which takes tokens away from their origin chain, it refuses the request,
+   * because the node would not know if the stream were halted.
    */
   public Finding untracked(boolean isDeposit) {
     String source = chainLabel(stream.source());

@@ -5,13 +5,20 @@ import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 import dev.mallard.chain.MessageId;
 
 /**
- * The progress of a failure that the destination reports by a cancellation instead of an answer
- * ([AVM-4]).
+ * How far a message's failure has been reported to its sender, if the payload is too long for a
+ * receipt ([AVM-4]). The destination then sends a cancellation entry instead, and a separate
+ * transaction on the source, the claim, runs the sender's callback.
  */
 public enum ClaimState {
-  /** The payload is too long for an answer, and the cancellation has not reached the source. */
+  /**
+   * The payload is too long for a receipt, and the cancellation entry that reports the failure has
+   * not reached the source.
+   */
   EXPECTED,
-  /** The cancellation has arrived, and the sender's callback waits for the claim. */
+  /**
+   * The cancellation entry has arrived. The sender's callback runs once any account sends the claim
+   * transaction.
+   */
   OPEN,
   /** The sender's callback has run. */
   SETTLED;

@@ -2,7 +2,7 @@ package dev.mallard.operations.family.model.pause;
 
 import java.io.IOException;
 
-/** Signals that a switch cannot be paused yet, because its last pause is too recent. */
+/** Signals that the guardian cannot pause a contract yet, because its last pause is too recent. */
 public final class CooldownException extends IOException {
   private static final long serialVersionUID = 1L;
 

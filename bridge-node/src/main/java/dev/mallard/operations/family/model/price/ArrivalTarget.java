@@ -5,12 +5,15 @@ import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 import dev.mallard.stake.RsmId;
 
 /**
- * The arrival gas that a command wants for one destination.
+ * The gas with which a command wants transfers to be executed on one destination chain.
  *
  * @param keepsHigher whether a higher value also meets the target
  */
 public record ArrivalTarget(long gas, boolean keepsHigher) {
-  /** Returns a derived target, which never lowers a value. */
+  /**
+   * Returns a target that Mallard has computed. Any higher setting meets it, so it never lowers the
+   * gas.
+   */
   public static ArrivalTarget atLeast(long gas) {
     return new ArrivalTarget(gas, /* keepsHigher= */ true);
   }

@@ -93,7 +93,10 @@ public record DeliveryTotals(
         deliveries, gas, costWei, messages, wei, gasLimits, chargedBytes, dataFeesWei);
   }
 
-  /** Returns the totals of one entry, without the cost of its delivery; none for a system entry. */
+  /**
+   * Returns the totals of one entry, without the cost of its delivery; {@link #NONE} for an entry
+   * of the bridge itself, such as a receipt.
+   */
   public static DeliveryTotals ofEntry(
       int flags, BigInteger fee, long gasLimit, long payloadBytes) {
     long bytes = payloadBytes + ((flags & OutboxEntry.ANSWER) == 0 ? 0 : ANSWER_BYTES);

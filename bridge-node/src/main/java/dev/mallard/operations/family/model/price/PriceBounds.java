@@ -9,7 +9,8 @@ import java.util.Optional;
  *
  * @param setAt when the price was last set
  * @param rangeSetAt when the range of allowed prices was set or last moved; empty on version 1,
- *     whose range is fixed. If the Outbox exposes the end of a later disturbance, it is that time
+ *     whose range is fixed. If a later event such as a pause has restarted the wait for the next
+ *     move, and the Outbox exposes when that event ended, it is that time
  */
 public record PriceBounds(PriceRange range, Instant setAt, Optional<Instant> rangeSetAt) {
   /** The minimum time between two price changes, the Outbox's {@code PRICE_SECONDS_MIN}. */

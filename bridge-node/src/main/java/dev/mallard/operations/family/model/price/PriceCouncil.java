@@ -7,7 +7,8 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A council's business about one stream's price, as one validator sees it.
+ * The open proposals of a chain's validator council for the price of one stream's messages, and one
+ * validator's votes on them.
  *
  * @param open the proposals that call exactly the Outbox's {@code setPrice} for that stream, and
  *     are neither executed nor expired, oldest first

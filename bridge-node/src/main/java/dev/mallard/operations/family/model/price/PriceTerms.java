@@ -12,7 +12,8 @@ import java.util.List;
  * @param usualMessageGas the {@code messageGas} that the Outbox recommends for the validator sets
  *     of the two chains; the current {@code messageGas} if either set is unknown, or if it is fixed
  * @param share the largest share of a fee that this chain's contracts give for a delivery
- * @param hasExitPrice whether tokens that return under a notice pay the stream's lowest past price
+ * @param hasExitPrice whether tokens that return to their origin chain pay the stream's lowest past
+ *     price while the replacement of a validator set is announced
  */
 public record PriceTerms(
     long block,
@@ -30,8 +31,8 @@ public record PriceTerms(
   }
 
   /**
-   * Returns these terms with a {@link #usualMessageGas} that also covers both chains' cost of new
-   * state, unless the {@code messageGas} is fixed.
+   * Returns these terms with a {@link #usualMessageGas} that also covers what both chains charge
+   * for creating new state, unless the {@code messageGas} is fixed.
    */
   public PriceTerms covering(GasNeeds source, GasNeeds destination) {
     long extra =

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What the chains and the watchers' evidence show about the recovery of one stream.
+ * What the chains and the watchers' evidence show about one stream's recovery from a forgery.
  *
  * @param trust the destination's trust in the source's validator set
  * @param acceptsDeliveries false once no block can accept a certificate of that set any longer
@@ -32,7 +32,8 @@ public record RecoveryFacts(
    * @param hasTokens whether tokens can have crossed the connection
    * @param canRewind false for version 1, which also has no notice
    * @param paysAfterExpiry whether stored forgeries stay payable once the set has expired
-   * @param hasTinyLimits whether every payout waits; read only where stored forgeries are payable
+   * @param hasTinyLimits whether every token has the smallest rate limit, so that every payout
+   *     waits; read only where stored forgeries are payable
    */
   public record Contracts(
       String version,
@@ -68,7 +69,10 @@ public record RecoveryFacts(
       return hasDiverged() || !proofs.isEmpty();
     }
 
-    /** Returns whether the only known forgery is a false bundle number, which pays nothing. */
+    /**
+     * Returns whether the only known forgery is a false bundle number on genuine entries, which
+     * causes no payout.
+     */
     public boolean hasOnlyFalseNumber() {
       return anchor.isPresent()
           && forgedEntries.isEmpty()
@@ -77,7 +81,10 @@ public record RecoveryFacts(
     }
   }
 
-  /** The entry count and the bundle number to which a rewind returns. */
+  /**
+   * The entry count and the bundle number of the last genuine delivery, to which the recovery sets
+   * the Inbox back.
+   */
   public record Anchor(long count, long sequence) {}
 
   /** An entry of the Inbox that the source did not send, and its delivery's transaction. */

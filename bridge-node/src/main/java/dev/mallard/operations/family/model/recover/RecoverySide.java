@@ -11,7 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One chain of a recovery, as far as it concerns the traffic with the other chain.
+ * The state of one chain during the recovery from a forgery, as far as it concerns the traffic with
+ * the other chain.
  *
  * @param now the timestamp that a block produced now would have
  * @param payouts the TokenBridge's pause
@@ -43,7 +44,10 @@ public record RecoverySide(
       return pausedUntil.isPresent();
     }
 
-    /** Returns whether refunds that arrive now would wait long enough to be cancelled. */
+    /**
+     * Returns whether the pause lasts long enough for the administrator to cancel refunds that
+     * arrive now.
+     */
     public boolean holdsRefunds(Instant now) {
       return pausedUntil.filter(now.plus(REACTION_TIME)::isBefore).isPresent();
     }

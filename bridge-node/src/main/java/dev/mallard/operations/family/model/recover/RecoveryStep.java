@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * One step of a recovery.
+ * One step of the recovery from a forgery.
  *
  * @param chain the chain on which the actor takes it
  * @param remote the stream's other chain
@@ -166,8 +166,9 @@ public record RecoveryStep(
   }
 
   /**
-   * Returns whether a council has approved this protective step early enough, so that an unattended
-   * run can execute it after the council's delay.
+   * Returns whether an unattended run can still execute this step before its deadline: the step is
+   * {@linkplain Action#isProtective protective}, the council has approved it, and the council's
+   * delay ends early enough.
    *
    * @param margin how long that run may take to notice the delay's end and to execute the step
    */

@@ -16,7 +16,10 @@ public record Nominee(Evidence evidence, String description, boolean lacksFunds)
   public enum Evidence {
     /** It has signed, or is a known kind of contract that makes calls. */
     IN_USE,
-    /** It has a balance, as a mistyped address has after one payment, but may never have signed. */
+    /**
+     * The account has a balance, but may never have signed. A mistyped address looks the same after
+     * one payment.
+     */
     FUNDED,
     /** Nothing shows that it can make a call. */
     NONE,
@@ -29,7 +32,10 @@ public record Nominee(Evidence evidence, String description, boolean lacksFunds)
     return address + " on " + chain + " is " + description;
   }
 
-  /** A guardian needs less evidence, because the administrator can appoint another. */
+  /**
+   * Returns whether the chain shows well enough that the account can use the role. A balance
+   * suffices for a guardian, because the administrator can appoint another guardian.
+   */
   public boolean isVerifiedFor(Role role) {
     return evidence == Evidence.IN_USE || (evidence == Evidence.FUNDED && role == Role.GUARDIAN);
   }

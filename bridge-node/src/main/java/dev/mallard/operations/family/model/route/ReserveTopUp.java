@@ -7,7 +7,8 @@ import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
 
 /**
- * The payment without which a reserve cannot pay all of its waiting refunds and payouts.
+ * The payment that a token route needs because its reserve, the native tokens from which it pays,
+ * does not cover all waiting refunds and payouts.
  *
  * @param missing in wei
  * @param total all that has been paid into the reserve once this payment is made, in wei

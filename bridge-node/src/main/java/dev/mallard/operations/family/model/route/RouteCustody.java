@@ -3,7 +3,8 @@ package dev.mallard.operations.family.model.route;
 import dev.mallard.stake.BridgeAddress;
 
 /**
- * The token of a route on one chain. None of these values can change.
+ * The token of a token route on one chain, and how the route takes and pays it. None of these
+ * values can change.
  *
  * @param token zero for the native token
  */

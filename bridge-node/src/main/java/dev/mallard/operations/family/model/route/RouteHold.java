@@ -3,7 +3,7 @@ package dev.mallard.operations.family.model.route;
 import java.time.Instant;
 import java.util.Optional;
 
-/** A route's present state of a payout or refund that had to wait. */
+/** The present state of a token route's payout or refund that could not be paid at once. */
 public sealed interface RouteHold {
   /**
    * The route holds the tokens, and releases them under these conditions.

@@ -3,7 +3,8 @@ package dev.mallard.operations.family.model.route;
 import dev.mallard.stake.BridgeAddress;
 
 /**
- * A route's link with its contract on another chain.
+ * A token route's connection, or link, from its contract on this chain to its contract on one other
+ * chain.
  *
  * @param decimals those of the token there, as the issuer has declared them
  * @param isLocking whether that contract locks the token, as the issuer has declared
@@ -17,15 +18,18 @@ public record RouteLink(
     boolean isPaused,
     long arrivalGas,
     Stage stage) {
-  /** The values of {@code RouteLinks.Stage}, in order. A link of release 0.5.0 is always used. */
+  /**
+   * How far the link is in use. These are the values of {@code RouteLinks.Stage}, in order. A link
+   * of release 0.5.0 is always {@link #USED}.
+   */
   public enum Stage {
-    /** It carries nothing, and can be corrected. */
+    /** The link carries no transfers, and its settings can still be corrected. */
     CLOSED,
-    /** It can be corrected until its first transfer. */
+    /** The link takes transfers, and its settings can be corrected until the first one. */
     OPEN,
-    /** It is open and permanent. */
+    /** The link takes transfers, and can no longer be corrected. */
     USED,
-    /** It is permanent and takes no new transfer, but still pays and refunds. */
+    /** The link is permanent and takes no new transfer, but still pays and refunds earlier ones. */
     DRAINING
   }
 
@@ -39,7 +43,10 @@ public record RouteLink(
     return stage == Stage.USED || stage == Stage.DRAINING;
   }
 
-  /** Returns whether the link names that contract, and describes it correctly. */
+  /**
+   * Returns whether this link names the given remote contract, and states correctly its decimals
+   * and whether it locks the token.
+   */
   public boolean matches(BridgeAddress route, RouteCustody custody) {
     return peer.equals(route)
         && decimals == custody.decimals()

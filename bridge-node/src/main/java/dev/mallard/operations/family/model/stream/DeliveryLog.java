@@ -37,8 +37,8 @@ public interface DeliveryLog {
   /**
    * The deliveries of a range of blocks, oldest first.
    *
-   * @param settled the unverified entries that these blocks hold apart from their deliveries, in
-   *     any order. None precedes its delivery
+   * @param settled the unverified entries that these blocks hold in other transactions than their
+   *     deliveries, in any order. None precedes its delivery
    * @param previousBlock the block before the range; negative if the Inbox did not exist then
    */
   record Page(List<Logged> deliveries, List<OutboxEntry> settled, long previousBlock) {}

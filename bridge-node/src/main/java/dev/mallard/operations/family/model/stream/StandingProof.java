@@ -6,8 +6,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 
 /**
- * A watcher's proof of a forgery that neither a completed rewind nor an operator has ended. The
- * source may have sent the entries since, and a reorg may have removed their delivery.
+ * A watcher's proof that an Inbox has accepted entries which the source did not send. It stays in
+ * force until the Inbox has been rewound, or an operator dismisses it. The source may have sent the
+ * entries since, and a reorg may have removed their delivery.
  *
  * @param accepted a position of the Inbox that the source refuted
  * @param block a block of the destination in which the Inbox had that position

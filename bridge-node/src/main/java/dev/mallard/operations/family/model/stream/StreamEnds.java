@@ -6,7 +6,8 @@ import dev.mallard.stake.StreamId;
 import java.util.List;
 
 /**
- * One chain's ends of a connection's two streams, after one block.
+ * How far one chain has sent its outgoing stream to a remote chain, and accepted the incoming
+ * stream from it, after one block.
  *
  * @param outgoing the stream that leaves this chain
  * @param pending the indexes of the accepted entries that are not executed yet ([AVM-3])

@@ -16,8 +16,9 @@ public record Rate(BigInteger capacity, BigInteger perSecond) {
   }
 
   /**
-   * Returns whether replacing a limit by this one lets more be paid. A new limit starts with its
-   * whole capacity free, so even a lower one can. The smallest limit never counts.
+   * Returns whether replacing a chain's limit by this rate lets more be paid out. A new limit
+   * starts with its whole capacity unused, so even a lower limit can do that. The smallest possible
+   * limit, with a capacity and a rate of 1, never counts as looser.
    */
   public boolean loosens(RateLimit limit) {
     return isNone()

@@ -30,19 +30,22 @@ public record TokenRules(
           Duration.ZERO,
           Optional.empty());
 
-  /** The factor by which a supply without a cap may grow, and still fit. */
+  /**
+   * The factor by which a token's supply may grow, if it has no cap, and still fit into its wrapped
+   * token's largest supply.
+   */
   private static final BigInteger HEADROOM = BigInteger.valueOf(100);
 
   /**
-   * The most units and decimals of a wrapped token on a platform, and how many decimals it may
-   * drop.
+   * The limits of a wrapped token on a platform: its largest supply, its most decimals, and how
+   * many of the original's decimals it may drop.
    */
   public record Range(String platform, BigInteger supplyMax, int decimalsMax, int droppedMax) {}
 
   /**
    * Chooses the form of a new wrapped token, and fails if it can have none. It keeps as many
-   * decimals as the supply allows. If that does not fit even without decimals, only a part of it
-   * can cross.
+   * decimals as it can while the original's supply still fits. If the supply does not fit even
+   * without decimals, only a part of the supply can be bridged.
    */
   public Wrapping wrap(TokenMetadata original, TokenSupply supply) throws IOException {
     if (range.isEmpty()) {

@@ -11,7 +11,10 @@ package dev.mallard.operations.family.model.traits;
  *     after a halt. It is infinite if the first block after a halt has the present time
  */
 public record BlockRules(int blocksPerQuery, long blocksKept, int lookupsMax, double catchUpRate) {
-  /** The rules of EVM chains, which also serve for ledgers and plug-ins. */
+  /**
+   * The rules of EVM chains. They also apply to systems without contracts, such as etcd, and to
+   * plug-in connectors.
+   */
   public static final BlockRules DEFAULT =
       new BlockRules(
           /* blocksPerQuery= */ 2_000,

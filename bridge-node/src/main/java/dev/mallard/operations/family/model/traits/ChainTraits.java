@@ -18,10 +18,10 @@ public record ChainTraits(
     BlockRules blockRules,
     Optional<DeferredExecution> deferredExecution,
     Remedies remedies) {
-  /** The traits of EVM chains, which also serve plug-ins. */
+  /** The traits of EVM chains, which also apply to the chains of plug-in connectors. */
   public static final ChainTraits DEFAULT = plain("native tokens", Remedies.DEFAULT);
 
-  /** The traits of a chain that is a ledger. */
+  /** The traits of a system that has an append-only log in place of contracts, such as etcd. */
   public static final ChainTraits LEDGER = plain(DEFAULT.currency(), Remedies.LEDGER);
 
   /** Returns traits with the default notation and rules. */

@@ -7,13 +7,14 @@ import dev.mallard.stake.StreamId;
 import java.util.OptionalLong;
 
 /**
- * A contract that sends payouts over a stream, and gives each of them its arrival gas.
+ * A contract that sends token payouts over a stream: the TokenBridge, a token route or a gas pool.
+ * It sets their arrival gas, the gas with which each is executed on the destination.
  *
  * @param address its address on the stream's source
  * @param hasFixedGas whether no role can raise that gas
  */
 public record Carrier(Kind kind, StreamId stream, BridgeAddress address, boolean hasFixedGas) {
-  /** The contracts that have an arrival gas. */
+  /** The kinds of contract that set the gas of their payouts on the destination. */
   public enum Kind {
     TOKEN_BRIDGE(150_000, 600_000),
     ROUTE(200_000, 1_000_000),

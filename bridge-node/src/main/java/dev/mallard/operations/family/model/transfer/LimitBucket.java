@@ -24,7 +24,10 @@ public record LimitBucket(
   private static final BigInteger WAIT_SECONDS_MAX =
       BigInteger.valueOf(Duration.ofDays(7).toSeconds());
 
-  /** The longest delay in the first bucket of a limit that has a queue. */
+  /**
+   * The longest delay of a small payout, if the contracts queue large payouts separately. A payout
+   * that would wait longer joins that queue.
+   */
   private static final BigInteger SHORT_WAIT_SECONDS =
       BigInteger.valueOf(Duration.ofHours(1).toSeconds());
 

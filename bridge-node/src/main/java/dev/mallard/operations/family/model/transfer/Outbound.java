@@ -35,7 +35,10 @@ public record Outbound(
     IoFuture<Boolean> isRecipientContract,
     IoFuture<SetTrust> trust,
     IoFuture<Cost> cost) {
-  /** Waits for all reads, which would otherwise escape the bound on concurrent quotes ([G-4]). */
+  /**
+   * Waits for the background reads to end. Otherwise they would go on after their quote, and escape
+   * the limit on concurrent quotes ([G-4]).
+   */
   public void awaitReads() {
     isRecipientContract.awaitEnd();
     trust.awaitEnd();

@@ -31,19 +31,28 @@ public record TransferAccounts(Bytes sender, Bytes recipient, Bytes refundTo) {
     return new TransferAccounts(sender, account, refundTo);
   }
 
-  /** Returns whether a ticket belongs to the sender with the given address. */
+  /**
+   * Returns whether a ticket, the name of a transfer's record in the TokenBridge, belongs to the
+   * sender with the given address.
+   */
   public static boolean isTicketOf(BridgeAddress ticket, BridgeAddress sender) {
     return prefix(ticket).equals(prefix(sender));
   }
 
-  /** Returns whether an address is a padded id ([AVM-1]). */
+  /**
+   * Returns whether an address is the id of an Algorand application, padded with zeros to 20 bytes
+   * ([AVM-1]).
+   */
   public static boolean isApplication(Bytes address) {
     return address.size() == BridgeAddress.ADDRESS_BYTES
         && prefix(address).isZero()
         && !address.isZero();
   }
 
-  /** Returns the bytes that a sender's address shares with its tickets. */
+  /**
+   * Returns the leading bytes of an address. A sender's address shares them with its tickets, the
+   * names of its transfers' records.
+   */
   public static Bytes prefix(Bytes address) {
     return address.slice(0, Math.min(PREFIX_BYTES, address.size()));
   }

@@ -20,7 +20,8 @@ public record TransferPlan(
   }
 
   /**
-   * Returns what equal transfers of one account share, however their chains and tokens are named.
+   * Returns the text by which a repeated payment is recognized. It is the same for equal transfers
+   * of one account, however the user has named their chains and tokens.
    */
   public String identity() {
     return String.join(

@@ -13,7 +13,10 @@ import java.util.Optional;
  * @param hasTokens whether tokens can have crossed the connection
  */
 public record ReplacementText(RsmId chain, RsmId remote, boolean hasTokens) {
-  /** Returns the end of the notice of the chain's own announcement. */
+  /**
+   * Returns the closing clause of the warning that this chain's administrator will replace a
+   * validator set. The clause names the risk for users.
+   */
   public String risk() {
     return hasTokens
         ? "; holders who do not trust it should return wrapped tokens to their origin chain now"
@@ -21,8 +24,9 @@ public record ReplacementText(RsmId chain, RsmId remote, boolean hasTokens) {
   }
 
   /**
-   * Returns the notice of the remote chain's announcement. This chain is not told when that lapses,
-   * so the text covers both cases.
+   * Returns the warning that the remote administrator has announced the replacement of this chain's
+   * validator set. This chain is not told when that announcement lapses, so the text covers both a
+   * valid and a lapsed one.
    */
   public String remoteAnnouncement() {
     String advice =
@@ -36,7 +40,10 @@ public record ReplacementText(RsmId chain, RsmId remote, boolean hasTokens) {
         + (hasTokens ? advice : "");
   }
 
-  /** Returns the advice for a lapsed announcement. */
+  /**
+   * Returns the advice for an announced replacement of a validator set that was not carried out in
+   * time.
+   */
   public String withdrawal() {
     return (hasTokens
             ? "deposits stay closed until it is withdrawn, which any account can do"

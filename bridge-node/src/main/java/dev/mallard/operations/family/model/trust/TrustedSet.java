@@ -16,7 +16,8 @@ import java.time.Instant;
  */
 public record TrustedSet(BigInteger epoch, BigInteger end, ValidatorSet validators) {
   /**
-   * How often a reader starts over because the Inbox has adopted another set between two requests.
+   * The most attempts to read a validator set. A reader starts over if the Inbox has switched to
+   * another set between two of its requests.
    */
   public static final int READS_MAX = 10;
 
