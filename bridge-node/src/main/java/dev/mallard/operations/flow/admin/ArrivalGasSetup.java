@@ -23,7 +23,10 @@ public final class ArrivalGasSetup {
   private final Consumer<String> out;
   private final List<String> warnings = new ArrayList<>();
 
-  /** Creates a set-up. Without a chosen target, each destination gets at least what it needs. */
+  /**
+   * Creates the planner of these settings. If the user has chosen no gas, transfers to each
+   * destination get at least the gas that they need there.
+   */
   public ArrivalGasSetup(Chains chains, Optional<ArrivalTarget> chosen, Consumer<String> out) {
     this.chains = chains;
     this.chosen = chosen;

@@ -58,7 +58,11 @@ public record RoleAssignment(
     return warnings;
   }
 
-  /** An interrupted hand-over to another account leaves contracts that the signer cannot change. */
+  /**
+   * Returns whether the signer may make some of the remaining calls, but not others. That happens
+   * after an interrupted hand-over to another account, which already controls some of the
+   * contracts.
+   */
   public static boolean isPartial(List<Change> calls) throws IOException {
     Set<Boolean> hasRole = new HashSet<>();
     for (Change call : calls) {

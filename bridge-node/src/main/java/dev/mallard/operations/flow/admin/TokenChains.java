@@ -34,7 +34,10 @@ public record TokenChains(
 
   /** The calls that register a token, and the chains that will wrap it. */
   public record Found(TokenSetup.Addition addition, List<Planner> destinations) {
-    /** Refuses to wrap a token that a route carries, unless the user accepts a second token. */
+    /**
+     * Fails if a token route already carries the token, because wrapping it would create a second
+     * token on the destination. The user can accept that risk.
+     */
     public void requireNoRoute(Predicate<String> isAccepted) throws IOException {
       OriginToken original = addition.asset().token();
       for (Planner destination : destinations) {

@@ -60,8 +60,8 @@ public final class Audit {
   }
 
   /**
-   * Runs the audit without reading the logs again that an earlier one has read. It expects exactly
-   * the acknowledged shortfalls, at most one for each token.
+   * Runs the audit without reading the logs again that an earlier audit has read. The audit expects
+   * exactly the shortfalls that the user has acknowledged, at most one for each token.
    */
   public static AuditReport run(
       SnapshotSeries first,
@@ -85,7 +85,8 @@ public final class Audit {
   /** Runs the audit once; returns empty if a reorg has replaced a block that was read. */
   private Optional<AuditReport> attempt(SnapshotSeries first, SnapshotSeries second)
       throws IOException {
-    // Both scans must end before either block is chosen.
+    // A scan of the logs can outlast the time for which a node keeps a block's state, so both scans
+    // must end before either chain's block is chosen.
     first.scanWithRoutes();
     second.scanWithRoutes();
     ConsistentCut cut = ConsistentCut.of(first.next(), second.next());
@@ -132,13 +133,15 @@ public final class Audit {
                   + " successor bridge, between EVM chains with `mallard migrate`; for Algorand, see"
                   + " \"Move to a successor\" in docs/operate/ALGORAND.md"));
     }
-    // The routes come last, so that a slow one cannot outlast the state that the others need.
+    // Token routes are audited last. A node keeps a block's state only briefly, and a slow route
+    // must not use up the time that the other checks need.
     RouteAudit routes =
         RouteAudit.run(cut, first.routeBounds(), second.routeBounds(), acknowledged);
     if (!cut.first().isCanonical() || !cut.second().isCanonical()) {
       return Optional.empty();
     }
-    // A route's findings do not keep the TokenBridge's shortfalls from being final.
+    // The TokenBridge's shortfalls are computed before the token routes' findings are added,
+    // because those findings do not make its amounts uncertain.
     boolean isRewinding = hasNotice(chains, Kind.REWIND);
     List<Shortfall> shortfalls = new ArrayList<>(solvency.shortfalls(findings, isRewinding));
     shortfalls.addAll(

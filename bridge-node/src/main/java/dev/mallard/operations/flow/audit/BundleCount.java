@@ -50,7 +50,10 @@ public final class BundleCount {
     return OptionalLong.of(known.sequence() + count.bundles);
   }
 
-  /** Returns true once the range is complete. A missing entry prevents that. */
+  /**
+   * Adds the next older entry, and returns true once the whole range has been read. If an entry is
+   * missing, it never returns true.
+   */
   private boolean add(OutboxEntry entry, long inBlock) {
     if (entry.index() == next) {
       if (inBlock != block) {

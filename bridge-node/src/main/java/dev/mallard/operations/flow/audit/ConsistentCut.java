@@ -37,7 +37,8 @@ record ConsistentCut(Snapshot first, Snapshot second) {
         if (!isStuck[side] && isBehind(sides[side], needed)) {
           boolean isMissing = isBehind(catchUp(sides[side].deployment(), sides[1 - side]), needed);
           sides[side] = sides[side].advance();
-          // Behind a load balancer, the snapshot may be older than the block that was just seen.
+          // Behind a load balancer, the new snapshot may be older than the block that catchUp has
+          // just seen. A chain therefore counts as stuck only if both reads lack the entries.
           isStuck[side] = isMissing && isBehind(sides[side], needed);
           hasMoved = true;
         }

@@ -33,8 +33,8 @@ import java.util.stream.Stream;
 /**
  * Finds the reasons why a stream's payouts must stay paused. A forgery is contained once the
  * forgers' validator set has expired or a rewind has replaced it, and no forged payout waits. A
- * void payout counts too, because a second delivery of its entry makes it valid again, and long
- * due.
+ * rewind sets the Inbox back to its last genuine delivery. A payout that it has undone still
+ * counts, because a second delivery of its entry would make it valid again, and due at once.
  *
  * @param source the chain {@code remote}, or empty if it cannot be opened
  * @param warnings receives each check that could not read the source
@@ -50,7 +50,7 @@ public record Containment(
    * Returns the signs of a forgery, followed by the ways in which it can still cause a loss. The
    * list is empty if no forgery is found, or if it is contained.
    *
-   * @param proofs a description of each standing proof of a watcher
+   * @param proofs a description of each watcher's proof of a forgery that is still in force
    * @throws IOException if the destination cannot be read
    */
   public List<String> reasonsToStayPaused(List<String> proofs) throws IOException {
@@ -65,7 +65,8 @@ public record Containment(
     // The Inbox is read first, so the source has already sent all of its genuine entries.
     Snapshot inbox = destination.pin(remote, Snapshot.Scope.STREAMS);
     List<String> reasons = new ArrayList<>();
-    // A rewind takes no delivery and releases no payout. It leaves only the rewoundPayouts.
+    // While the Inbox is being rewound, it takes no delivery and releases no payout. The only
+    // remaining risk is the one that rewoundPayouts() reports.
     if (!inbox.trust().isRewinding()) {
       reasons.addAll(proofs);
       BundleEnd accepted = inbox.readAccepted();
@@ -80,8 +81,9 @@ public record Containment(
   }
 
   /**
-   * Describes the refunds that the destination's own validators have provoked, by forging transfers
-   * that failed on the source. These refunds arrive in genuine entries.
+   * Describes the refunds that the destination's own validators have caused, by forging transfers
+   * in the opposite direction that then failed on the source. These refunds arrive in genuine
+   * entries.
    */
   public Optional<String> provokedRefunds() {
     try {
@@ -98,7 +100,10 @@ public record Containment(
     return Optional.empty();
   }
 
-  /** Describes the TokenBridge's forged payouts that a rewind has made void, or is about to. */
+  /**
+   * Describes the TokenBridge's forged payouts that a rewind of the Inbox has undone, or is about
+   * to, but that still have to be cancelled.
+   */
   public Optional<String> rewoundPayouts() throws IOException {
     InboxTrust trust = destination.pin(remote, Snapshot.Scope.STREAMS).trust();
     if (trust.replacements() == 0) {
@@ -121,11 +126,12 @@ public record Containment(
   }
 
   /**
-   * Returns the ids of a route's waiting payouts and refunds that are forged. Only a route of 0.5.0
-   * lists void ones, and only it can revive them.
+   * Returns the ids of a token route's waiting payouts and refunds that are forged. Only a route of
+   * release 0.5.0 still lists the payouts that a rewind of the Inbox has undone, and only such a
+   * route can make them payable again.
    *
-   * @param isForged whether the stream has a forgery that no rewind has undone. Otherwise, only a
-   *     payout whose entry is void needs the source's confirmation
+   * @param isForged whether the stream has a forgery that no rewind has undone. If not, only a
+   *     payout whose entry was undone needs the source's confirmation
    */
   public List<Long> forgedPayouts(RoutePort route, boolean isForged) throws IOException {
     Map<Long, Payout> held = new TreeMap<>();
@@ -187,8 +193,9 @@ public record Containment(
   }
 
   /**
-   * Returns the ways in which a forgery could still cause a loss. It reads the expiry first,
-   * because the list of payouts is complete only after it.
+   * Returns the ways in which a forgery could still cause a loss. It first checks that the forgers'
+   * validator set has expired, because until then they can add payouts to the list that is read
+   * next.
    */
   public List<String> risks() throws IOException {
     if (destination.inbox().needsPermanentPause(remote)) {
@@ -226,7 +233,10 @@ public record Containment(
         + (names.size() > NAMES_MAX ? ", ..." : "");
   }
 
-  /** After a forgery, a payout counts as forged unless the source shows the entry behind it. */
+  /**
+   * Returns the names of the payouts whose entry the source is not known to have sent. After a
+   * forgery, all of these count as forged.
+   */
   private List<String> unconfirmed(List<Payout> payouts) {
     List<Payout> payable = new ArrayList<>(payouts);
     if (!payable.isEmpty() && source.isPresent()) {

@@ -85,13 +85,19 @@ public record ForgeryLoss(
     return chain.equals(token.origin().chain()) ? token.origin().limit() : token.wrapped().limit();
   }
 
-  /** Each of the limit's two buckets pays its capacity, and what drains until the pause. */
+  /**
+   * Returns the most that a rate limit lets be paid before a pause. The limit has two counters, for
+   * small and for large payouts, and each pays its capacity plus what refills until the pause.
+   */
   private static BigInteger bound(RateLimit limit, Duration untilPause) {
     BigInteger drained = limit.perSecond().multiply(BigInteger.valueOf(untilPause.toSeconds()));
     return limit.capacity().add(drained).multiply(BigInteger.TWO);
   }
 
-  /** Returns a warning if a limit leaves the whole escrow exposed. A missing limit has its own. */
+  /**
+   * Returns a warning if a rate limit is set, but forgers could still take the whole escrow within
+   * an hour. A missing limit is reported by {@link Exposure}.
+   */
   Optional<Finding> warning(Token token, ConsistentCut cut) {
     if (escrow.signum() == 0 || withinHour.compareTo(escrow) < 0) {
       return Optional.empty();

@@ -272,7 +272,8 @@ final class Obligations {
   }
 
   /**
-   * Returns the refund that is due because a chain has cancelled the payout of an incoming entry.
+   * Returns the refund that is due because a chain has cancelled the payout that the incoming entry
+   * {@code cause} had caused.
    */
   private Optional<Refund> cancelledRefund(Side canceller, Hash32 cause) throws IOException {
     Optional<Hash32> own = Optional.ofNullable(canceller.accounts.refundsByCause().get(cause));

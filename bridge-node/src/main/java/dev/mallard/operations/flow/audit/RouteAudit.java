@@ -37,9 +37,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Audits the listed routes of one connection at a {@link ConsistentCut}. It matches single
- * transfers, and compares a lock only with its own history, so a third chain's traffic cannot
- * disturb it.
+ * Audits the listed token routes of one connection at a {@link ConsistentCut}. It matches each
+ * transfer with its payment. A contract that locks tokens is compared only with its own history, so
+ * a third chain's traffic cannot disturb the result.
  */
 final class RouteAudit {
   private static final int NAMES_MAX = 10;
@@ -117,7 +117,8 @@ final class RouteAudit {
     RouteAudit audit = new RouteAudit(acknowledged);
     Side first = audit.read(cut.first(), onFirst);
     Side second = audit.read(cut.second(), onSecond);
-    // Many waiting payouts can outlast a block's state, so all balances are read before them.
+    // Reading many waiting payouts can take longer than a node keeps a block's state, so both
+    // chains' balances were read first.
     audit.readWaitingPayouts(first);
     audit.readWaitingPayouts(second);
     first.routes().forEach(route -> audit.check(new End(first, route), second));
@@ -125,7 +126,10 @@ final class RouteAudit {
     return audit;
   }
 
-  /** A route that cannot be read must not keep the TokenBridge or other routes from an audit. */
+  /**
+   * Reads one chain's token routes. A route that cannot be read becomes a finding, so that the
+   * TokenBridge and the other routes are still audited.
+   */
   private Side read(Snapshot state, RouteBounds bounds) {
     Side side = new Side(state, new ArrayList<>(), new HashSet<>(), new LinkedHashMap<>());
     sides.add(side);
@@ -176,7 +180,8 @@ final class RouteAudit {
   }
 
   /**
-   * Returns whether an acknowledgement names a listed route, and not a token of the TokenBridge.
+   * Returns whether a shortfall that the user has acknowledged is that of a listed token route, and
+   * not of a token of the TokenBridge.
    */
   static boolean isAboutRoute(Acknowledgement one, ConsistentCut cut) {
     return Stream.of(cut.first().deployment(), cut.second().deployment())
@@ -201,7 +206,10 @@ final class RouteAudit {
     return reports;
   }
 
-  /** Returns the losses. An acknowledgement is offered only once the amounts are final. */
+  /**
+   * Returns the routes' losses. Each has the option value with which a user can acknowledge it only
+   * if the amounts are final, or the loss is acknowledged already.
+   */
   List<Shortfall> shortfalls(boolean isFinal) {
     return shortfalls.stream()
         .map(one ->
@@ -417,7 +425,8 @@ final class RouteAudit {
   }
 
   /**
-   * A loss is permanent, so the audit passes again once exactly that amount is acknowledged.
+   * Reports a route's loss. A loss never goes away, so the audit passes again once the user has
+   * acknowledged exactly that amount.
    *
    * @param isComplete false if the loss is only a lower bound, because a check is unverified
    */

@@ -17,13 +17,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Matches the records of a route's contract with those of its peer. It concludes nothing from the
- * absence of a record that may have been omitted.
+ * Matches the records of a token route's contract with those of its peer, the route's contract on
+ * the other chain. It concludes nothing from the absence of a record that the audit may have
+ * dropped to bound its memory or time.
  */
 record RouteMatch(RouteAccounts own, RouteAccounts peer) {
-  /** Returns why the peer's records contradict a payment, for each that they do. */
+  /**
+   * Returns this contract's payments that the other chain's records contradict, each with the
+   * reason.
+   */
   Map<Payment, String> forged() {
-    // Equal payments are distinct losses.
+    // Two equal payments are two losses, so the map compares its keys by identity.
     IdentityHashMap<Payment, String> forged = new IdentityHashMap<>();
     Set<Long> paidThere =
         peer.payments().stream()
@@ -69,7 +73,10 @@ record RouteMatch(RouteAccounts own, RouteAccounts peer) {
     return sent(peer, own, payout.index()).filter(one -> pays(payout, one.transfer()));
   }
 
-  /** A forged index can be zero, or overflow. */
+  /**
+   * Returns whether the audit may have dropped the record with this index. A forged index can be
+   * zero, or overflow to a negative number, and then does not count as dropped.
+   */
   private static boolean isOmitted(long index, long highestOmitted) {
     return index > 0 && index <= highestOmitted;
   }
@@ -84,8 +91,9 @@ record RouteMatch(RouteAccounts own, RouteAccounts peer) {
   }
 
   /**
-   * Returns the transfers that the peer has neither paid nor rejected. A rejection that has arrived
-   * without a refund must be sent again, so its transfer is among them.
+   * Returns the transfers that have reached the other chain, and that it has neither paid nor
+   * rejected. A rejection is the message that lets this chain refund a transfer. One that has
+   * arrived without causing a refund must be sent again, so its transfer is included.
    *
    * @param delivered the last entry that the peer's Inbox has accepted
    * @param received the last entry that this chain's Inbox has accepted

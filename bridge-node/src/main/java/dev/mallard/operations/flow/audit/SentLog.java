@@ -116,7 +116,10 @@ final class SentLog {
     return undelivered.size() >= sent - accepted;
   }
 
-  /** A missing entry stops the progress, so it cannot go unnoticed. */
+  /**
+   * Adds an entry only if it directly precedes those read so far. A missing entry therefore stops
+   * the progress, and cannot go unnoticed.
+   */
   private void addIfContiguous(OutboxEntry entry) {
     if (entry.index() == lowest - 1) {
       lowest--;

@@ -41,7 +41,8 @@ record Solvency(
                 Acknowledgement.OPTION + " " + one.value() + " names no token of this bridge"));
       }
     }
-    // Without a forgery, no deficit can hide an unread amount: it would show as an excess.
+    // Without a forgery there is no deficit, so an amount in unread entries would show as an excess
+    // of the escrow. If every token balances exactly, unread entries are therefore only a warning.
     if (obligations.isHistoryGenuine()
         && tokens.stream().allMatch(token -> token.difference().signum() == 0)) {
       obligations
@@ -72,7 +73,7 @@ record Solvency(
    * @param all the findings of the whole audit
    */
   private boolean isFinal(List<Finding> all, boolean isRewinding) {
-    // An unknown balance leaves only its own token's amount open.
+    // An unknown balance makes only its own token's amount uncertain, not the others'.
     return !isRewinding
         && all.stream()
             .allMatch(one ->
@@ -83,7 +84,11 @@ record Solvency(
                 });
   }
 
-  /** Offers to write off each unknown balance, if the amounts are final and it has no deficit. */
+  /**
+   * Returns a warning for each token whose balance is unknown, which tells the user how to
+   * acknowledge that balance as lost. It does so only if the amounts are final, and the token has
+   * no other deficit.
+   */
   List<Finding> writeOffs(List<Finding> all, boolean isRewinding) {
     if (!isFinal(all, isRewinding)) {
       return List.of();
@@ -101,7 +106,10 @@ record Solvency(
         .toList();
   }
 
-  /** Returns the shortfalls. It offers an acknowledgement only if the amounts are final. */
+  /**
+   * Returns the tokens' shortfalls. Each has the option value with which a user can acknowledge it
+   * only if the amounts are final, or the shortfall is acknowledged already.
+   */
   List<Shortfall> shortfalls(List<Finding> all, boolean isRewinding) {
     boolean isFinal = isFinal(all, isRewinding);
     List<Shortfall> found = new ArrayList<>();

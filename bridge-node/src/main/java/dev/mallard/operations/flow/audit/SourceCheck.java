@@ -60,7 +60,8 @@ public record SourceCheck(Deployment source, RsmId destination) {
   public record Result(Outcome outcome, long block, Instant time, StreamPosition sent) {}
 
   /**
-   * Checks a position. A proof is read twice, so that no single faulty response can cause it.
+   * Checks whether the source has sent the entries that an Inbox has accepted. A result that proves
+   * a forgery is read a second time, so that no single faulty response can cause it.
    *
    * @param sentBy a time after which every finalized block has the entries, if they are genuine
    * @throws IOException if the RPC fails, or contradicts itself
@@ -99,7 +100,8 @@ public record SourceCheck(Deployment source, RsmId destination) {
   }
 
   /**
-   * Entries that the source is about to finalize do no harm, and may mean that a clock is wrong.
+   * Returns whether the source's newest block, which is not final yet, may have the accepted
+   * entries. Such entries do no harm, and may only mean that a clock is wrong.
    */
   private boolean mayBeInLaterBlock(StreamPosition accepted) throws IOException {
     StreamPosition newest = source.outbox().stream(destination);
@@ -108,7 +110,10 @@ public record SourceCheck(Deployment source, RsmId destination) {
             .allMatch(accepted::equals);
   }
 
-  /** Verifies a position from a log, which may belong to an abandoned fork, against the state. */
+  /**
+   * Returns whether the later entries lead from a logged position to the Outbox's state in the
+   * finalized block. The log alone is not trusted, because it may belong to an abandoned fork.
+   */
   private static boolean leadsTo(StreamPosition logged, Snapshot finalized) throws IOException {
     return finalized.streams().sent().count() - logged.count() <= ENTRIES_MAX
         && log(finalized, logged, (_, _) -> {}).compare().isGenuine();
@@ -157,7 +162,8 @@ public record SourceCheck(Deployment source, RsmId destination) {
 
   /**
    * Looks for the entries that caused some of a route's payouts, however old they are. Each payout
-   * must have its delivery, which only says where to look: a false one can at most hide an entry.
+   * must name the delivery of its entry. That only says where to look, so a false delivery can at
+   * most hide an entry.
    *
    * @param margin how far the source's clock may be ahead of the destination's
    * @throws IOException if the RPC fails for every payout

@@ -17,7 +17,10 @@ import java.util.Optional;
  * Each caller chooses the endpoints, and decides for how long it trusts a result.
  */
 public final class StreamCheck {
-  /** Bounds the memory between two checks. A longer backlog is read again. */
+  /**
+   * The most entry hashes that are remembered between two checks. If more entries are undelivered,
+   * the next check reads them again.
+   */
   private static final int KNOWN_MAX = 100_000;
 
   private final Deployment source;

@@ -87,7 +87,8 @@ record TokenAudit(
                         .map(text -> ". A write-off would also have to acknowledge " + text)
                         .orElse(""))
             .named(name));
-    // The unknown balance may hold the rest of a larger acknowledgement.
+    // If the user has acknowledged more than the known deficit, the rest may be missing from the
+    // unknown balance, so that is no mismatch.
     boolean isExplained =
         acknowledged.stream()
             .anyMatch(one ->
@@ -102,7 +103,8 @@ record TokenAudit(
     Optional<Acknowledgement> known =
         acknowledged.stream().filter(one -> one.token().equals(token.id())).findFirst();
     known.ifPresent(one -> checkAcknowledged(name, token, one.amount()));
-    // An acknowledgement explains neither an excess, nor an escrow that can pay no holder at all.
+    // An acknowledged shortfall excuses neither an excess in the escrow, nor an escrow that is
+    // frozen or destroyed, and so can pay no holder at all.
     if (known.isEmpty() || token.difference().signum() > 0) {
       checkDifference(name, token);
     }
@@ -124,7 +126,8 @@ record TokenAudit(
   }
 
   /**
-   * A smaller shortfall fails too, because the rest of the acknowledgement could hide a later loss.
+   * Compares a token's shortfall with the amount that the user has acknowledged. A smaller
+   * shortfall fails too, because the rest of the acknowledged amount could hide a later loss.
    */
   private void checkAcknowledged(String name, Token token, BigInteger expected) {
     BigInteger further = token.unbacked().subtract(expected);
@@ -169,7 +172,10 @@ record TokenAudit(
     }
   }
 
-  /** Entries that could not be read can explain an excess, but never a deficit. */
+  /**
+   * Reports an escrow that differs from the wrapped supply plus the amounts in flight. Entries that
+   * could not be read can explain an excess, but never a deficit.
+   */
   private void checkDifference(String name, Token token) {
     int sign = token.difference().signum();
     String amount = token.format(token.difference().abs());

@@ -38,12 +38,15 @@ final class TokenEntries {
   private final Map<Hash32, Transfer> byRefund = new HashMap<>();
   private final Set<Hash32> answered = new HashSet<>();
 
-  /** The hashes of answers to other applications, at which a search for a kept entry can stop. */
+  /**
+   * The hashes of the receipts that cause no refund, such as those for other applications. A search
+   * by hash can stop when it finds one of them.
+   */
   private final Set<Hash32> otherAnswers = new HashSet<>();
 
   /**
-   * Creates an index. {@code payer} is the destination's bridge, which refunds what the source
-   * answers.
+   * Creates an index. {@code payer} is the TokenBridge on the destination, which pays the refunds
+   * that this stream's receipts cause.
    */
   TokenEntries(Snapshot source, TokenAccounts sender, StreamEnds destination, TokenAccounts payer) {
     this.sender = sender;
@@ -119,7 +122,8 @@ final class TokenEntries {
   }
 
   private void addAnswer(OutboxEntry entry, Hash32 hash, AnswerPayload answer) {
-    // An answer that reports success to the token bridge can only answer a forged message.
+    // Skips a receipt that causes no refund. One that reports success to the TokenBridge can only
+    // be the receipt of a forged message.
     if (!answer.sender().equals(payer.bridge()) || (answer.isExecuted() && payer.checksRefunds())) {
       otherAnswers.add(hash);
       return;

@@ -106,7 +106,8 @@ public final class ClaimChains {
   Optional<RoutedTransfer> findRouted(MessageId id) throws IOException {
     StreamId stream = id.stream();
     ChainDescriptor source = file(stream.source());
-    // A route connects only chains of one family.
+    // A token route connects only chains of one family, so no route can have sent a transfer
+    // between two families.
     if (source.applications().routes().isEmpty()
         || !source.family().equals(file(stream.destination()).family())) {
       return Optional.empty();
@@ -145,9 +146,9 @@ public final class ClaimChains {
   }
 
   /**
-   * Returns a transfer's waiting refunds if the chain is its source, and otherwise its arrival. A
-   * chain that numbers its payouts can have several with the transfer's index, so those that differ
-   * from a known payload are left out.
+   * Returns a transfer's waiting refunds if the chain is its source, and otherwise its waiting
+   * payout. A chain that numbers its payouts can have several with the transfer's index, so those
+   * that differ from the transfer's payload, if that is known, are left out.
    */
   public List<Payout> payouts(RsmId chain, TransferEntry transfer) throws IOException {
     List<Payout> found =
@@ -176,8 +177,8 @@ public final class ClaimChains {
   }
 
   /**
-   * Returns a transfer. Fails if the ID names none, or if an arrival waits whose recipient cannot
-   * be confirmed.
+   * Returns a transfer. Fails if the ID names none, or if its payout waits on the destination, and
+   * the recipient cannot be confirmed because the transfer's payload is unknown.
    */
   private TransferEntry transfer(MessageId id) throws IOException {
     TransferEntry transfer = findTransfer(id).orElseThrow(() -> noTransfer(id));
@@ -205,7 +206,8 @@ public final class ClaimChains {
     } catch (IOException unreadable) {
       return Optional.of(ownTransfer(id).orElseThrow(() -> unreadable));
     }
-    // The destination's copy of the entry may be forged.
+    // The entry may have been read from the destination, whose copy can be forged. If it is no
+    // transfer, the source's own records are therefore searched too.
     return logged.isPresent() ? logged : ownTransfer(id);
   }
 
@@ -215,7 +217,10 @@ public final class ClaimChains {
     }
   }
 
-  /** An unreachable destination must not hide that the source has not sent the message. */
+  /**
+   * Returns whether the destination is known to have accepted a message. It is false if that chain
+   * is unreachable, so that the caller can still report that the source has not sent the message.
+   */
   private boolean isAccepted(MessageId id) {
     try {
       return id.index() <= received(id.stream()).accepted().count();

@@ -24,9 +24,11 @@ import java.util.Set;
 /** Finds what a bridge may owe its holders, even if it cannot be collected now. */
 public record Claimables(ClaimChains chains) {
   /**
-   * Returns all open claims, all deferred cancellations of genuine transfers, and the payer's own
-   * waiting payouts and unpaid route transfers. It searches only between chains whose files are
-   * given. For a payout, the chain that pays must be reachable; for everything else, both must be.
+   * Returns everything that can be found without a transfer's ID. That is all unsettled refunds of
+   * cancelled payouts, all cancellations of genuine transfers that are not yet reported to their
+   * source, and the payer's own waiting payouts and unpaid transfers over token routes. It searches
+   * only between chains whose files are given. For a payout, the chain that pays must be reachable;
+   * for everything else, both must be.
    */
   public List<Claimable> all() throws IOException {
     List<Claimable> found = new ArrayList<>();
@@ -74,7 +76,10 @@ public record Claimables(ClaimChains chains) {
     }
   }
 
-  /** Returns what is owed to any account for one transfer, or the claim of a cancelled message. */
+  /**
+   * Returns what is owed to any account for one transfer. For a message that is no transfer,
+   * returns the transaction that tells its sender of its failure.
+   */
   public List<Claimable> of(MessageId id) throws IOException {
     StreamId stream = id.stream();
     Optional<RoutedTransfer> routed = chains.findRouted(id);
@@ -95,7 +100,8 @@ public record Claimables(ClaimChains chains) {
     for (StreamId outgoing : List.of(stream, stream.reverse())) {
       found.addAll(claims(outgoing, transfer));
       for (Payout payout : chains.payouts(outgoing.source(), transfer.get())) {
-        // A refund has been matched already, or its chain's record names it by the transfer's ID.
+        // A refund on the source needs no further check: it has been compared with the transfer
+        // already, or its chain's record names it by the transfer's ID.
         boolean isConfirmed = outgoing.equals(stream) || chains.matches(payout, transfer.get());
         found.add(isConfirmed ? chains.release(payout) : unconfirmed(payout, id));
       }
@@ -109,8 +115,8 @@ public record Claimables(ClaimChains chains) {
   }
 
   /**
-   * Returns the last entry of each stream that has entries without an outcome. These may open more
-   * claims.
+   * Returns the last entry of each stream that has entries without an outcome. Once they are
+   * executed, more may be owed.
    */
   public List<MessageId> inFlight() throws IOException {
     List<MessageId> last = new ArrayList<>();
@@ -142,7 +148,10 @@ public record Claimables(ClaimChains chains) {
     return chains.planner(outgoing.source()).inbox().claims(streams, only);
   }
 
-  /** Plans the payer's own payouts on a stream's source that its destination has caused. */
+  /**
+   * Plans to release the payouts that wait for the payer on a stream's source, and that entries
+   * from the stream's destination have caused.
+   */
   private void addOwnReleases(StreamId outgoing, List<Claimable> found) throws IOException {
     if (chains.account(outgoing.source()).isEmpty()) {
       return;
@@ -159,7 +168,10 @@ public record Claimables(ClaimChains chains) {
     }
   }
 
-  /** A forged transfer has the index of a genuine one. */
+  /**
+   * Returns the refusal to release a payout that has a transfer's index, but is not known to match
+   * that transfer. It may be forged, because a forged transfer has the index of a genuine one.
+   */
   private Claimable unconfirmed(Payout payout, MessageId id) throws IOException {
     String amount = TokenText.amount(chains.get(payout.chain()), payout.token(), payout.amount());
     return new Claimable.Blocked(
@@ -173,7 +185,11 @@ public record Claimables(ClaimChains chains) {
             + (" --at " + payout.chain()));
   }
 
-  /** Forged transfers are left out, because no holder is owed a refund for them. */
+  /**
+   * Plans to report the cancelled payouts of a stream's transfers to their source, where the
+   * destination has postponed that. Forged transfers are left out, because no holder is owed a
+   * refund for them.
+   */
   private void addDeferredCancellations(StreamId stream, List<Claimable> found) throws IOException {
     Planner destination = chains.planner(stream.destination());
     Set<Hash32> causes =

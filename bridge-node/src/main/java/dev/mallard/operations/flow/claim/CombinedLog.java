@@ -36,7 +36,7 @@ record CombinedLog(EntryLog source, long count, EntryLog destination, long deliv
     return index > count ? Optional.empty() : Optional.of(at(index));
   }
 
-  /** Offers each entry once, whichever log it comes from. */
+  /** A backward search that tests each entry once, whichever of the two logs it comes from. */
   private static final class Search {
     private final Predicate<LoggedEntry> match;
     private long next;

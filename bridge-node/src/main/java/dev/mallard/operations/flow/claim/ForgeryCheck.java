@@ -67,7 +67,10 @@ public record ForgeryCheck(Chains chains, List<ChainDescriptor> files) {
     }
   }
 
-  /** Fails unless a bound on what a stream's messages can take may be loosened. */
+  /**
+   * Fails if a stream may have forged entries, unless the user accepts that risk. It is called
+   * before a limit on the stream's payouts is raised.
+   */
   public void requireSafeLoosening(StreamId stream, Predicate<String> isAccepted)
       throws IOException {
     Optional<Doubt> doubt = of(stream).filter(one -> !isAccepted.test(one.code().id()));

@@ -19,7 +19,8 @@ import org.apache.tuweni.bytes.Bytes;
  */
 public record MessageRetry(ClaimChains chains, MessageId id) {
   /**
-   * Returns the retry, or empty if the message has its outcome and nothing is kept.
+   * Returns the retry, or empty if the message has its outcome, and neither Inbox has stored
+   * anything for a retry.
    *
    * @throws IOException with the reason, if no retry is possible
    */
@@ -59,7 +60,10 @@ public record MessageRetry(ClaimChains chains, MessageId id) {
         : "Message " + id + " was executed: there is nothing to retry.";
   }
 
-  /** An Inbox that defers execution tries a message during its window instead ([AVM-4]). */
+  /**
+   * Returns whether the destination stores no failed messages for a retry. An Inbox that executes
+   * messages after accepting them instead tries a message again for a limited time ([AVM-4]).
+   */
   private boolean keepsNoMessages() {
     return chains.traits(id.stream().destination()).deferredExecution().isPresent();
   }

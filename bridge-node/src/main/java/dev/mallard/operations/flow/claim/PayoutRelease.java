@@ -221,7 +221,10 @@ public final class PayoutRelease {
         .toList();
   }
 
-  /** Amounts of different tokens cannot be compared, so each token has its own ranking. */
+  /**
+   * Returns the {@code count} largest payouts of each token and source chain. Each token has its
+   * own ranking, because amounts of different tokens cannot be compared.
+   */
   private static List<Payout> largestOf(List<Payout> payouts, int count) {
     return payouts.stream()
         .collect(
@@ -236,7 +239,10 @@ public final class PayoutRelease {
         .toList();
   }
 
-  /** Checks the account of {@code --to} as the recipient of a return, without the source chain. */
+  /**
+   * Returns whether a payout may be redirected to the account of {@code --to}. The user must accept
+   * the risk if it is a contract. The source chain is not read.
+   */
   private boolean mayReceive(Deployment chain, Payout payout, AccountAddress account)
       throws IOException {
     boolean isOwn = chain.file().hasContract(account.address());
@@ -249,8 +255,8 @@ public final class PayoutRelease {
   }
 
   /**
-   * Reports and returns the payouts that may be forged. The payer's own are never among them, and
-   * neither is one that was found by comparing it with the named transfer.
+   * Reports and returns the payouts that may be forged. The payer's own payouts are never among
+   * them, and neither is a payout that has been compared with the transfer that the user named.
    */
   private Set<Payout> unconfirmed(Deployment chain, List<Payout> payouts) throws IOException {
     if (request.transfer().isPresent() && chain.family().tickets().isEmpty()) {

@@ -110,7 +110,11 @@ record RouteClaims(ClaimChains chains) {
     };
   }
 
-  /** The call that records a refusal pays instead if the token allows that again. */
+  /**
+   * Reads what is owed after the transaction that records that a payout is refused. That
+   * transaction pays the payout instead if the token allows it again, so the state must be read
+   * again.
+   */
   private Claimable afterRecord(RoutedTransfer routed) throws IOException {
     Claimable next = of(routed);
     return next instanceof Claimable.Waiting || next instanceof Claimable.Blocked
@@ -157,7 +161,10 @@ record RouteClaims(ClaimChains chains) {
     return ifAffordable(routed, new Claimable.Due(plan, () -> next));
   }
 
-  /** A sender often has no gas on the destination, and can buy it from the source. */
+  /**
+   * Returns the step if the account can pay for it, and otherwise says how to fund the account. A
+   * sender often has no gas on the destination, but may be able to buy some from the source.
+   */
   private static Claimable ifAffordable(RoutedTransfer routed, Claimable.Due due)
       throws IOException {
     Plan.Estimate estimate = due.plan().estimate();

@@ -159,8 +159,9 @@ public final class Comparison {
   }
 
   /**
-   * Reports a missing price between unlike chains. Between EVM chains, the unbound TokenBridge
-   * stands for it, with the exit code of a warning.
+   * Reports a missing message price between chains of different families. Between EVM chains it is
+   * not reported separately: the finding that the remote TokenBridge is not registered covers it,
+   * and is only a warning.
    */
   private void comparePrice() throws IOException {
     if (!source.family().traits().currency().equals(destination.family().traits().currency())

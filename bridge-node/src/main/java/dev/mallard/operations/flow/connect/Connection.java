@@ -39,8 +39,10 @@ public final class Connection {
   private final Finality finality;
 
   /**
-   * With a review, a run holds every step to it, returns instead of waiting, and finishes only when
-   * both chains are complete. A hand-over then comes after all steps of both administrators.
+   * What {@code connect --wait} has shown at its start; empty for an ordinary run. If present, the
+   * run checks every step against it, returns instead of waiting, and finishes only when both
+   * chains are complete. Administration then passes to the council only after all steps of both
+   * administrators.
    */
   private final Optional<Review> review;
 
@@ -83,7 +85,10 @@ public final class Connection {
     /** The run is over. */
     record Ended(Result result) implements Outcome {}
 
-    /** Another run with the same review must follow. The phrase is as in {@link Awaited}. */
+    /**
+     * The run must wait, and another with the same {@link Review} must follow. {@code awaited}
+     * completes the sentence "Waiting for".
+     */
     record Waiting(String awaited) implements Outcome {}
   }
 
@@ -183,7 +188,10 @@ public final class Connection {
     return Phase.TAKE_STAGES;
   }
 
-  /** Takes the stages that are possible. With a review, the caller waits for finality. */
+  /**
+   * Takes the {@link Stages} that are possible now. If the run has a {@link Review}, it does not
+   * wait for finality here, because its caller does.
+   */
   private State takeStages(TokenLink tokens) throws IOException {
     tokens.chooseLimits().forEach(dialog::println);
     MessagePrice price = price();
@@ -251,7 +259,10 @@ public final class Connection {
     return Phase.FINISH;
   }
 
-  /** Waits for a step that the other administrator plans only with the same files and options. */
+  /**
+   * Waits for a step that the other administrator's run plans only if it has the same chain files
+   * and options as this one, and warns the user of that.
+   */
   private Outcome awaitOptionalStep(Deployment there, String step) {
     dialog.println(
         "If the next wait does not end, compare your chain files and --limit options with the other"
@@ -385,7 +396,10 @@ public final class Connection {
     }
   }
 
-  /** Shows the remote validators that a side is about to trust, or holds them to the review. */
+  /**
+   * Shows the remote validators that a chain is about to trust. If the run has a {@link Review}, it
+   * instead checks that they are the ones that were shown.
+   */
   private void reviewRegistration(Side side, StakeTable table) throws IOException {
     if (review.isPresent()) {
       review.get().verifyRegistration(table);
@@ -431,7 +445,8 @@ public final class Connection {
       }
     }
     boolean isHandingOver = isDone && terms.isHandOverRequested();
-    // No request may follow the hand-over: if it failed, this key could not repeat the run.
+    // The warnings are read before the administrator's role is handed over. If a later request
+    // failed, this key could not repeat the run, because it is then no longer the administrator.
     Map<Side, String> risks = escrowWarnings();
     Result end = isHandingOver ? handOver() : Result.DONE;
     if (end == Result.EXPORTED) {

@@ -48,8 +48,9 @@ public record ConnectionTerms(
   }
 
   /**
-   * Fails if a side is about to bind itself to contracts that lack a safeguard, unless the user has
-   * accepted that. The delays of the account's own chains are its own choice.
+   * Fails if a chain is about to be connected while either deployment is unfinished, or has
+   * shortened safety delays, unless the user has accepted that. Shortened delays on a chain that
+   * this account administers pass, because they are its own choice.
    */
   void requireSafeguards(Side side) throws IOException {
     if (side.chain().tokenBridge().peer(side.remote().id()).isPresent()) {

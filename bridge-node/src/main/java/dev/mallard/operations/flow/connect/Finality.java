@@ -10,7 +10,7 @@ import java.time.InstantSource;
 
 /** Waits until the facts that another chain is about to register can no longer be reorganized. */
 record Finality(Dialog dialog) {
-  /** Ethereum finalizes in 13 to 19 minutes. */
+  /** How long to wait for finality. Ethereum finalizes a block in 13 to 19 minutes. */
   private static final Duration TIMEOUT = Duration.ofMinutes(45);
 
   private static final String REMEDY =

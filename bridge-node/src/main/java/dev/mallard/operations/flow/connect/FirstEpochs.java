@@ -57,7 +57,8 @@ public final class FirstEpochs {
     if (result == Dialog.Result.EXPORTED) {
       return result;
     }
-    // This comes last, because an earlier run's activation can be mined at any time until now.
+    // This check comes last, because an earlier run's transaction that begins the first epoch can
+    // be mined at any time until now.
     for (Planner planner : planners) {
       planner.verifyFirstEpoch();
     }

@@ -90,7 +90,10 @@ record Pricing(Side first, Side second, ConnectionTerms terms) {
     }
   }
 
-  /** {@link #check} lets the rate be missing only if both prices are set, when it has no effect. */
+  /**
+   * Returns the exchange rate, or 1 if the user gave none. {@link #check} allows that only if both
+   * prices are set already, so the default has no effect.
+   */
   private BigDecimal coinValue() {
     return terms.coinValue().orElse(BigDecimal.ONE);
   }

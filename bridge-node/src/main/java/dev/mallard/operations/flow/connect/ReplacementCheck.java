@@ -17,13 +17,14 @@ import java.util.Optional;
  * Verifies a validator set against its own chain before it replaces the one in another chain's
  * Inbox. No contract can do that.
  *
- * @param acceptsUnchecked whether a stream may pass that cannot be compared with its source
+ * @param acceptsUnchecked whether to go on even if the stream cannot be compared with its source
  */
 public record ReplacementCheck(Deployment local, Deployment remote, boolean acceptsUnchecked) {
   /**
    * Returns the remote set of an epoch, and fails unless it is safe and repairs the stream.
    *
-   * @param proofs the watchers' standing proofs about the stream from the remote chain
+   * @param proofs the watchers' proofs of a forgery on the stream from the remote chain that are
+   *     still in force
    */
   public NamedTable verify(BigInteger epoch, List<StandingProof> proofs) throws IOException {
     if (!proofs.isEmpty()) {

@@ -85,7 +85,10 @@ final class Review {
     shown.putAll(read);
   }
 
-  /** Fails if the other chain is about to trust a side's set, which the terms do not allow. */
+  /**
+   * Fails if the other chain is about to trust a validator set of this side that has a key which
+   * the administrator has excluded, or has not admitted.
+   */
   static void requireExpected(Side side, ConnectionTerms terms) throws IOException {
     BigInteger epoch = side.chain().registry().epoch();
     if (!terms.admitted().entries().isEmpty()

@@ -6,7 +6,10 @@ import dev.mallard.operations.family.chain.Currency;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 
-/** One chain of a connection, with the planners of the same key there and on the other chain. */
+/**
+ * One chain of a connection, as one key sees it. It holds that key's planner on this chain, and its
+ * planner on the other chain.
+ */
 record Side(Planner planner, Planner other) {
   Deployment chain() {
     return planner.deployment();

@@ -34,8 +34,9 @@ public final class Stages {
   private Stages() {}
 
   /**
-   * Fails with a remedy if either stream could not be opened, or could be blocked. A chain that has
-   * registered the other passes, because its limits can no longer change.
+   * Fails with a remedy if either stream could not be opened, or could be blocked. A source that
+   * has already registered the other chain's validators is not checked, because its bundle limits
+   * can no longer change.
    */
   public static void requireConnectable(Deployment one, Deployment other) throws IOException {
     requireStream(one, other);

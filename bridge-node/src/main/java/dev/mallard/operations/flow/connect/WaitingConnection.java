@@ -26,7 +26,10 @@ public final class WaitingConnection {
    */
   private static final int FAILURES_MAX = 5;
 
-  /** Bounds the gas spent if an RPC node keeps reporting completed steps as missing. */
+  /**
+   * The most batches of transactions in a run. It bounds the gas spent if an RPC node keeps
+   * reporting completed steps as missing.
+   */
   private static final int BATCHES_MAX = 50;
 
   private static final int REMEMBERED_LINES_MAX = 10_000;
@@ -91,7 +94,8 @@ public final class WaitingConnection {
       } catch (Refusal refusal) {
         throw refusal;
       } catch (IOException error) {
-        // An outage must not postpone the review: more candidates could register meanwhile.
+        // Until the validators have been shown, even an outage counts as a failure. Waiting it out
+        // would postpone their review, and more candidates could register meanwhile.
         if ((!review.isShown() || bothRespond()) && ++failures == FAILURES_MAX) {
           throw error;
         }
@@ -110,7 +114,10 @@ public final class WaitingConnection {
     }
   }
 
-  /** Returns the first side with current nonces: other programs may use the key during a wait. */
+  /**
+   * Refreshes both chains, and returns the first chain's side with current nonces. Other programs
+   * may have used the key during a wait.
+   */
   private Side freshSide() throws IOException {
     Deployment first = firstChain.open();
     Deployment second = secondChain.open();

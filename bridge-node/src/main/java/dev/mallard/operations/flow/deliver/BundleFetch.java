@@ -83,7 +83,8 @@ public final class BundleFetch {
   }
 
   /**
-   * Adds the page's bundles to the delivery, and returns whether another page should be fetched.
+   * Adds the bundles of one response from the node to the delivery, and returns whether to request
+   * more.
    */
   private boolean addAll(BundlePage page) throws IOException {
     for (CertifiedBundle bundle : page.bundles()) {

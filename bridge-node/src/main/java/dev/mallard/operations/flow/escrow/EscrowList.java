@@ -113,12 +113,14 @@ public final class EscrowList {
   }
 
   /**
-   * Describes the escrow for a chain whose stake cannot be read. A ledger has none that can be
+   * Describes the escrow for a remote chain that has no chain file, so that its stake cannot be
+   * read. A ledger, which is a system without contracts such as etcd, has no stake that can be
    * slashed.
    */
   private static EscrowCover withoutFile(Deployment local, RsmId remote, List<Holding> escrow)
       throws IOException {
-    // An Algorand Inbox can have a ledger's address, but a ledger has no Outbox.
+    // A ledger's Inbox address is its chain id. An Algorand Inbox can have such an address too, so
+    // the test also requires that no remote Outbox is named: a ledger has none.
     boolean isLedger =
         local
             .outbox()

@@ -35,8 +35,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The guide to a bridge between chains of any families. It has its own bounded clients, because
- * third parties trigger its reads ([G-4]).
+ * Reads the quotes, tokens and message details of a bridge between chains of any families. It has
+ * its own bounded clients, because third parties trigger its reads ([G-4]).
  */
 public final class ChainGuide implements BridgeGuide {
 
@@ -142,13 +142,19 @@ public final class ChainGuide implements BridgeGuide {
         chain.family(), family -> new ReadLimit(family.traits().blockRules().lookupsMax()));
   }
 
-  /** The Inboxes of all families encode their reasons as the default family does. */
+  /**
+   * Decodes a reason with the default family's decoder, because the Inboxes of all families use
+   * that encoding.
+   */
   @Override
   public Revert explain(Bytes data) {
     return Families.all().getFirst().explain(data);
   }
 
-  /** A recipient's own reason is passed on unchanged, and is plain text in some families. */
+  /**
+   * Decodes a recipient's own reason, which the Inbox passes on unchanged. In some families it is
+   * plain text, and then the destination's family decodes it.
+   */
   @Override
   public Revert explain(RsmId destination, Bytes data) {
     boolean isText = new String(data.toArray(), StandardCharsets.US_ASCII).matches("[ -~]+");

@@ -66,7 +66,11 @@ record EscrowCheck(
         .multiply(BigInteger.TEN.pow(wrapped.droppedDecimals()));
   }
 
-  /** A route keeps no account of its lock, so the lock is compared with what it must back. */
+  /**
+   * Returns whether a token route's contract has locked fewer tokens than it must back on its other
+   * chains. The route keeps no total of what it owes, so its balance is compared with the tokens on
+   * those chains.
+   */
   private boolean isLockShort(BridgeAddress address) throws IOException {
     Optional<RoutePair> pair = RoutePair.at(address, source, destination);
     if (pair.isEmpty() || !pair.get().destination().link().isLocking()) {
@@ -82,13 +86,17 @@ record EscrowCheck(
     }
     int decimals = lock.custody().decimals();
     ReadLimit.Read<BigInteger> funds = lock.route()::balance;
-    // A lock that covers the whole supply needs no search for the route's share of it.
+    // If the locked tokens cover the other chains' whole supply, the logs need not be searched for
+    // the part of that supply that the route has issued.
     return (exceeds(() -> total(others, RoutePort::supply, decimals), funds)
             && exceeds(() -> total(others, RoutePort::issued, decimals), funds))
         || (others.size() < linked.size() && exceeds(() -> lock.route().issued().negate(), funds));
   }
 
-  /** A third chain's outage must not close the route, so the lock's own logs then stand in. */
+  /**
+   * Returns the route's contract on a third chain, or empty if it cannot be read. Such an outage
+   * must not close the route, so the caller then relies on the locking contract's own logs.
+   */
   private Optional<RoutePair.End> readableEnd(BridgeAddress lock, RsmId chain) {
     try {
       Optional<Deployment> third = chains.apply(chain);
@@ -116,7 +124,8 @@ record EscrowCheck(
   }
 
   /**
-   * A payout between the first two reads would look like a shortfall, so the debt is read again.
+   * Returns whether the debt exceeds the funds. A payout between the reads of the debt and the
+   * funds would look like a shortfall, so the debt is then read again.
    */
   private static boolean exceeds(ReadLimit.Read<BigInteger> debt, ReadLimit.Read<BigInteger> funds)
       throws IOException {

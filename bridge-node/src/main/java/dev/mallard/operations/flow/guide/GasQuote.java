@@ -27,7 +27,10 @@ import java.util.Optional;
  * @param obstacles why the other pools cannot sell it, each as a clause
  */
 public record GasQuote(Optional<GasOffer> offer, List<String> obstacles) {
-  /** The factor for prices that rise before the recipient uses the gas. */
+  /**
+   * The factor by which more gas is bought than is needed now, because prices may rise before the
+   * recipient uses it.
+   */
   private static final BigDecimal MARGIN = new BigDecimal("1.5");
 
   private static final MathContext TWO_DIGITS = new MathContext(2, RoundingMode.UP);
@@ -83,7 +86,10 @@ public record GasQuote(Optional<GasOffer> offer, List<String> obstacles) {
     }
   }
 
-  /** Returns a round amount to buy for a cost at current prices. */
+  /**
+   * Returns how much of the native token to buy for a cost at current prices: the cost with a
+   * margin, rounded up to two significant digits.
+   */
   public static BigInteger withMargin(BigInteger cost) {
     return new BigDecimal(cost).multiply(MARGIN).round(TWO_DIGITS).toBigInteger();
   }

@@ -47,7 +47,10 @@ final class OverdueSearch {
     }
   }
 
-  /** The undelivered entries at one search, and the first of them that may not wait. */
+  /**
+   * The undelivered entries {@code next..last} at one search. {@code urgent} is the first of them
+   * that nodes must deliver without delay.
+   */
   private record Pending(long next, long last, long urgent) {}
 
   OverdueSearch(Deployment source, Deployment destination, LongSupplier nanoClock) {
@@ -77,7 +80,10 @@ final class OverdueSearch {
     return age.map(waited -> new StreamWarning(stream).overdue(waited.toSeconds(), cause));
   }
 
-  /** Returns the first index from {@code next} on that is no receipt which nodes may let wait. */
+  /**
+   * Returns the index of the first entry from {@code next} on that nodes must deliver without
+   * delay. Nodes may hold back a limited number of receipts that report success.
+   */
   private long afterReceipts(StreamId stream, long next) throws IOException {
     long sent = source.outbox().stream(destination.id()).count();
     Pending known = pending;
@@ -103,7 +109,10 @@ final class OverdueSearch {
     return known.urgent();
   }
 
-  /** An overdue message stays so until it arrives, so its block is searched only once. */
+  /**
+   * Returns a message's age if it is overdue. A message stays overdue until it arrives, so its
+   * block is searched only once, and its age is then extrapolated.
+   */
   private Optional<Duration> age(MessageId id) throws IOException {
     if (source.outbox().stream(destination.id()).count() < id.index()) {
       last = null;

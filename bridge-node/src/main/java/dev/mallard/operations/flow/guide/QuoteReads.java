@@ -22,13 +22,22 @@ final class QuoteReads {
   /** How long a result serves further quotes. */
   private static final Duration TTL = Duration.ofSeconds(5);
 
-  /** How long a result stands in for a slow read. No deposit passes on an older one. */
+  /**
+   * How long a result may be used in place of a later read that fails or is slow. No deposit is
+   * approved on the basis of an older result.
+   */
   private static final Duration FALLBACK_TTL = Duration.ofMinutes(1);
 
-  /** The search for an idle stream's last delivery can take many log queries. */
+  /**
+   * How long the result of the check for a reorg is reused. It is longer than {@link #TTL}, because
+   * the search for an idle stream's last delivery can take many log queries.
+   */
   private static final Duration BLOCKS_TTL = Duration.ofMinutes(1);
 
-  /** The tokens whose escrow checks are shared. A check that is dropped is only repeated. */
+  /**
+   * The most tokens whose escrow checks are cached. Evicting a check does no harm, because the next
+   * quote repeats it.
+   */
   private static final int ESCROWS_MAX = 256;
 
   final OverdueSearch overdue;

@@ -74,7 +74,10 @@ record RouteQuote(Quote.Route terms, long limitSeconds, List<Finding> warnings) 
         warnings);
   }
 
-  /** Returns the refusals that the source's open link shows alone. */
+  /**
+   * Returns the reasons to refuse a transfer that the route's contract on the source shows by
+   * itself, given that it is open to that destination.
+   */
   static List<Finding> checkSource(RoutePair.End from, StreamId stream, BigInteger sent)
       throws IOException {
     List<Finding> refusals = new ArrayList<>();
@@ -85,7 +88,10 @@ record RouteQuote(Quote.Route terms, long limitSeconds, List<Finding> warnings) 
     return refusals;
   }
 
-  /** Refuses an amount above {@code TokenRoute.sendMax}, which a route of 0.5.0 would take. */
+  /**
+   * Refuses an amount that the source's rate limit could not refund, which is one above {@code
+   * TokenRoute.sendMax}. A route of release 0.5.0 would take such an amount.
+   */
   private static Optional<Finding> checkRefund(RoutePair.End from, RsmId to, BigInteger sent)
       throws IOException {
     if (from.route().roles().verifier().isPresent()) {
@@ -127,7 +133,10 @@ record RouteQuote(Quote.Route terms, long limitSeconds, List<Finding> warnings) 
                 "Its issuer is setting the route up or replacing it: try again later."));
   }
 
-  /** Returns the terms that a route's contract on the source shows alone. */
+  /**
+   * Returns a token route's terms as far as its contract on the source shows them, for a
+   * destination that cannot be read.
+   */
   static Quote.Route readSource(RoutePair.End from, String destination) throws IOException {
     String trust = RouteTrust.describe(List.of(from.route()), _ -> Optional.empty());
     return new Quote.Route(

@@ -32,9 +32,10 @@ import org.slf4j.LoggerFactory;
 /**
  * The check before anything is sent over one bridge, for commands and for a node's quotes.
  *
- * <p>A finding that can cost a holder its tokens refuses, and so does anything about a deposit that
- * cannot be verified. A return is refused only for what is known, and each such refusal can be
- * accepted. Thread-safe.
+ * <p>A transfer is refused if a finding shows that the holder could lose its tokens. A deposit,
+ * which takes tokens away from their origin chain, is also refused if anything about it cannot be
+ * verified. A return to the origin chain is refused only for a known problem, and the user can
+ * override each such refusal. Thread-safe.
  */
 public final class SendCheck implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SendCheck.class);
@@ -42,10 +43,16 @@ public final class SendCheck implements AutoCloseable {
   /** How long a command waits for the shared reads, which may take many log queries. */
   private static final Duration COMMAND_WAIT = Duration.ofSeconds(30);
 
-  /** How long a node waits for a read that can refuse. A mismatch takes five seconds to confirm. */
+  /**
+   * How long a node waits for a read whose result can refuse a transfer. Confirming that an Inbox
+   * and its Outbox disagree takes five seconds.
+   */
   private static final Duration NODE_WAIT = Duration.ofSeconds(7);
 
-  /** A shorter time without blocks is an outage, which only delays a transfer. */
+  /**
+   * The time without a new block on the destination after which deposits are refused. A shorter
+   * time counts as an outage, which only delays a transfer.
+   */
   private static final Duration STALL_MAX = Duration.ofHours(2);
 
   private final List<? extends ChainDescriptor> files;
@@ -56,8 +63,9 @@ public final class SendCheck implements AutoCloseable {
   /**
    * Creates the check without sending a request.
    *
-   * @param access for third parties, the findings quote no RPC's errors, and what an RPC shows of a
-   *     stream refuses no return, because the holder has not chosen that RPC
+   * @param access for third parties, the findings quote no RPC's errors, and a fault that an RPC
+   *     shows in a stream refuses no return to the origin chain, because the holder has not chosen
+   *     that RPC
    */
   public SendCheck(
       List<? extends ChainDescriptor> files,
@@ -121,7 +129,11 @@ public final class SendCheck implements AutoCloseable {
             .withOverrides();
   }
 
-  /** Returns the quote of a gas purchase. A refund may need the gas, so it counts as a return. */
+  /**
+   * Returns the quote for buying the destination's native token from a gas pool. A holder may need
+   * that gas to get a refund, so the purchase is checked as leniently as a return to the origin
+   * chain.
+   */
   public Quote purchase(QuoteRequest.OfPurchase request) throws IOException {
     Deployment source = open(request.from());
     Deployment destination = open(request.to());
@@ -169,7 +181,10 @@ public final class SendCheck implements AutoCloseable {
     return reads == null ? 0 : reads.overdue.ageSeconds();
   }
 
-  /** The shared reads of one quote, which run while its terms are read. */
+  /**
+   * The findings of one quote that come from the reads which all quotes share. These reads run
+   * while the quote's own terms are read.
+   */
   private final class Findings {
     private final StreamId stream;
     private final QuoteReads outgoing;
@@ -249,8 +264,8 @@ public final class SendCheck implements AutoCloseable {
                         .await(one.entries(), wait)
                         .map(fault -> diverged(fault, isDeposit)));
         if (isGenuine) {
-          // Any account can make the block unknown, by delivering through a contract. That must not
-          // close the bridge.
+          // A failure of the check for a reorg is only a warning. Any account can hide the
+          // certified block by delivering through a contract, and that must not close the bridge.
           var _ =
               check(
                   QuoteCode.STREAM_UNCHECKED,
@@ -315,7 +330,10 @@ public final class SendCheck implements AutoCloseable {
     return isCommand ? COMMAND_WAIT : isDecisive ? NODE_WAIT : OverdueSearch.WAIT;
   }
 
-  /** Ends a sentence with the cause of a failure. An RPC's error may contain its secret URL. */
+  /**
+   * Ends a sentence with the cause of a failure. REST clients get no details, because an RPC's
+   * error may contain its secret URL.
+   */
   private String reason(IOException failure) {
     if (isCommand) {
       return ": " + Printable.of(String.valueOf(failure.getMessage())) + ".";

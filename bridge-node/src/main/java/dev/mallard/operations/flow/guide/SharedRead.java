@@ -28,7 +28,7 @@ public final class SharedRead<T> {
   private @Nullable Run<T> newest;
   private volatile @Nullable Outage outage;
 
-  /** The ends of the first and the last of the reads that have failed since a success. */
+  /** When the first and the last of the consecutive failed reads ended. */
   private record Outage(long firstNanos, long lastNanos) {}
 
   private record Result<T>(T value, long atNanos) {}

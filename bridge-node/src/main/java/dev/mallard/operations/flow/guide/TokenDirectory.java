@@ -33,7 +33,7 @@ public final class TokenDirectory {
   private static final String ROUTE_ABI = abi("TokenRoute");
   private static final String GAS_POOL_ABI = abi("GasPool");
 
-  /** The chains by family, because the default family's tokens and metadata come first. */
+  /** The chains, sorted by family, so that the default family's tokens and metadata come first. */
   private final List<Deployment> chains;
 
   private final Map<RsmId, BridgeDirectory.Chain> described = new HashMap<>();
@@ -117,9 +117,10 @@ public final class TokenDirectory {
   }
 
   /**
-   * The origin chain's metadata takes precedence, unless it has none, as for a destroyed asset. A
-   * token that is no numbered asset is left out if its decimals are unknown, or if it has neither a
-   * symbol nor a wrapped token.
+   * Joins a token's forms on all chains into one entry of the directory. The origin chain's
+   * metadata takes precedence, unless it has none, as for a destroyed asset. A token that is no
+   * numbered asset is left out if its decimals are unknown, or if it has neither a symbol nor a
+   * wrapped token.
    */
   private Optional<Token> join(TokenId id, Map<RsmId, LocalToken> places) {
     Map<Deployment, LocalToken> ordered = new LinkedHashMap<>();

@@ -60,7 +60,10 @@ public final class TransferQuote {
     this.mayBuyGas = mayBuyGas;
   }
 
-  /** The sender's address means nothing on a chain of another family. */
+  /**
+   * Makes the sender the recipient if the request names none. It does so only within one family,
+   * because the sender's address means nothing on a chain of another family.
+   */
   private static TransferRequest withDefaultRecipient(
       TransferRequest request, Deployment source, FamilyTraits destination) {
     boolean isToSender =
@@ -100,9 +103,10 @@ public final class TransferQuote {
   }
 
   /**
-   * Returns what the source and the destination's file show, for a destination that cannot be read.
-   * That is enough to send a return: an original token has all decimals of its wrapped token, a
-   * route's link names the destination's, and a transfer that cannot be paid is refunded.
+   * Returns the quote that the source and the destination's chain file allow, for a destination
+   * that cannot be read. That is enough to return tokens to their origin chain. An original token
+   * has all decimals of its wrapped token, a token route's contract knows the destination's
+   * decimals, and a transfer that cannot be paid is refunded.
    */
   static Quote readSource(TransferRequest asked, Deployment source, ChainDescriptor destination)
       throws IOException {
@@ -232,7 +236,8 @@ public final class TransferQuote {
                 BigInteger.TEN.pow(
                     inbound.flatMap(Inbound::precision).map(Inbound.Precision::dropped).orElse(0)));
     if (dust.signum() > 0) {
-      // The dust is not sent, so the price and the sender's balance must not count it.
+      // The dust, the part of the amount that the destination's decimals cannot represent, is not
+      // sent. The price and the sender's balance are therefore checked again without it.
       outbound = sending(request.amount().subtract(dust));
       outbound.ifPresent(Outbound::awaitReads);
     }
@@ -335,7 +340,8 @@ public final class TransferQuote {
         Stream.concat(cost.warnings().stream(), payment.warnings().stream()).toList();
     if (route.isPresent()) {
       RouteQuote rules = RouteQuote.read(route.get(), sent, inbound, chains);
-      // The token's own limits come first, because no wait for the route overcomes them.
+      // Obstacles such as the token's own limits are listed first, because waiting for the route's
+      // rate limit or verifier does not overcome them.
       warnings.addAll(0, obstacles);
       warnings.addAll(rules.warnings());
       delay = rules.limitSeconds();
@@ -409,7 +415,10 @@ public final class TransferQuote {
             text, "Your account keeps the remaining " + unit.format(dust) + ".");
   }
 
-  /** Warns of an amount above the rate limit. The bridge delays a payout, but refunds a call. */
+  /**
+   * Warns of an amount above the rate limit. The bridge delays an ordinary payout, but refunds a
+   * transfer that calls its recipient.
+   */
   static Finding overLimit(
       RsmId destination, LimitBucket bucket, BigInteger amount, boolean isCall) {
     boolean isFull = bucket.used().compareTo(bucket.capacity()) >= 0;

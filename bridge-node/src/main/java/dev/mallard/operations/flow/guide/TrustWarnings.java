@@ -57,8 +57,9 @@ public final class TrustWarnings {
             .ifPresent(readyAt -> warnings.add(announced(set, readyAt, isDeposit)));
       }
     }
-    // If the destination could be read, an expiry there is reported above. Otherwise it has a later
-    // set whose confirmation has not arrived, which stops only deposits.
+    // The source's last validator set that the destination has confirmed has expired. If the
+    // destination could be read, an expiry there is reported above. If it shows none, it has a
+    // later set whose confirmation has not arrived, which stops only deposits.
     if (onSource.ownSetExpiredAt().isPresent()
         && onDestination.map(set -> isDeposit && !set.isExpired()).orElse(true)) {
       warnings.add(unconfirmed(onSource, isDeposit));
@@ -70,8 +71,9 @@ public final class TrustWarnings {
   }
 
   /**
-   * Like {@link #of}, for a token route. Unlike the TokenBridge, it also refuses to send to the
-   * chain that locks the token while its own chain's validator set has expired there.
+   * Like {@link #of}, for a token route. A route refuses every transfer while the source's last
+   * validator set that the destination has confirmed is expired. Unlike the TokenBridge, it then
+   * also refuses to send to the chain that locks the token.
    */
   static List<Finding> ofRoute(SetTrust onSource, SetTrust onDestination, boolean isDeposit) {
     List<Finding> warnings = new ArrayList<>(of(onSource, Optional.of(onDestination), isDeposit));

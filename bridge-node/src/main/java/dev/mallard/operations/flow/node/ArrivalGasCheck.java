@@ -20,14 +20,15 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /**
- * Compares the arrival gas of a stream's TokenBridge, listed routes and listed gas pools with what
- * payouts need on the destination.
+ * Checks that payouts get enough gas on a stream's destination. Each contract that sends them,
+ * whether the TokenBridge, a listed token route or a listed gas pool, sets that gas, called its
+ * arrival gas.
  *
  * @param needs the destination's {@link GasNeeds#raisedArrivalGas}
  */
 public record ArrivalGasCheck(StreamId stream, Map<Kind, Long> needs) {
   /**
-   * One carrier's arrival gas.
+   * The gas that one sending contract gives its payouts, and the gas that they need.
    *
    * @param isFromEntry whether it is the gas of the newest payout that has arrived, so that the
    *     setting may have changed since
@@ -49,17 +50,23 @@ public record ArrivalGasCheck(StreamId stream, Map<Kind, Long> needs) {
     }
   }
 
-  /** Finds the gas of a carrier's newest payout that has reached the destination's nodes. */
+  /**
+   * Finds the gas of the newest payout from a sending contract that has reached the destination's
+   * nodes.
+   */
   public interface Arrivals {
     /**
-     * Returns that gas, or empty if no such payout is known.
+     * Returns the gas of the contract's newest payout, or empty if none is known.
      *
-     * @param recipient the carrier's contract on the destination
+     * @param recipient the sending contract's counterpart on the destination
      */
     OptionalLong newestGas(Carrier carrier, BridgeAddress recipient) throws IOException;
   }
 
-  /** Returns the finding of one direction, or none if the destination has its original costs. */
+  /**
+   * Returns the finding of one direction. There is none if the contracts' default gas suffices on
+   * the destination.
+   */
   public static List<Finding> check(Deployment source, Deployment destination) throws IOException {
     ArrivalGasCheck check =
         new ArrivalGasCheck(
@@ -90,7 +97,8 @@ public record ArrivalGasCheck(StreamId stream, Map<Kind, Long> needs) {
       Carrier carrier =
           new Carrier(Kind.GAS_POOL, stream, pool.address(), pool.hasFixedArrivalGas());
       Reading reading = reading(carrier, pool.arrivalGas(stream.destination()), false);
-      // A pool that only pays has never made an offer, and needs no gas.
+      // A gas pool that has never made an offer only pays out the other chain's purchases. It sends
+      // none, so its gas setting does not matter.
       if (!reading.isShort() || pool.terms(stream.destination()).expiresAt().getEpochSecond() > 0) {
         readings.add(reading);
       }
@@ -99,9 +107,10 @@ public record ArrivalGasCheck(StreamId stream, Map<Kind, Long> needs) {
   }
 
   /**
-   * Returns the gas of the newest arrivals, for which a node needs no RPC of the source.
+   * Returns the gas of each sending contract's newest payout that has arrived. A node can find that
+   * without an RPC of the source.
    *
-   * @param known the readings of the source, whose carriers are left out
+   * @param known the settings that were read on the source, whose contracts are left out
    */
   public List<Reading> onDestination(Deployment destination, List<Reading> known, Arrivals arrivals)
       throws IOException {
@@ -117,7 +126,10 @@ public record ArrivalGasCheck(StreamId stream, Map<Kind, Long> needs) {
     return readings;
   }
 
-  /** Returns each carrier that the destination's contracts accept, with the accepting contract. */
+  /**
+   * Returns each sending contract whose payouts the destination accepts, with the destination's
+   * contract that accepts them.
+   */
   private List<Map.Entry<Carrier, BridgeAddress>> peers(Deployment destination, List<Reading> known)
       throws IOException {
     List<Map.Entry<Carrier, BridgeAddress>> peers = new ArrayList<>();

@@ -20,8 +20,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The facts from a node's own contracts that its configuration repeats. Each address is set only
- * once on chain. Contracts of version 1 know no remote Inbox, nor their own TokenBridge.
+ * The addresses and connected chains that the contracts of a node's own chain record, and that its
+ * configuration also states. Each address is set only once on chain. Contracts of version 1 know no
+ * remote Inbox, nor their own TokenBridge.
  *
  * @param bridges the TokenBridge of the local chain, and those that it has bound for remote chains
  * @param inboxes the Inboxes of remote chains
@@ -57,7 +58,8 @@ public record ContractFacts(
         local.tokenBridge().peer(remote).ifPresent(peer -> tokenBridges.put(remote, peer));
       }
       if (!inboxes.containsKey(remote)) {
-        // Zero records that the stream was opened without an Inbox.
+        // A zero address is stored too. It records that the stream was opened without naming an
+        // Inbox, so the address is not read again.
         local
             .outbox()
             .opening(remote)

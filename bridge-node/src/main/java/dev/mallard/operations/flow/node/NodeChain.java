@@ -152,7 +152,8 @@ public final class NodeChain {
         }
         failure = new IOException(wrong.getMessage(), wrong);
       } catch (IOException failed) {
-        // An outage, which is only a warning, must not hide a configuration error.
+        // Keeps an earlier endpoint's configuration error. This endpoint's outage would be reported
+        // only as a warning, and must not hide that error.
         failure = failure instanceof MismatchException ? failure : failed;
       }
     }

@@ -83,7 +83,10 @@ public final class PriceReview {
     return List.copyOf(holds);
   }
 
-  /** Returns whether a price is too low, and its range leaves an unattended run no step to take. */
+  /**
+   * Returns whether a price is too low, and an unattended run cannot raise it, because that would
+   * need a move of the range of allowed prices.
+   */
   public boolean isHeldTooLow() {
     return isHeldTooLow;
   }

@@ -17,18 +17,27 @@ public final class PriceTarget {
   /** The period whose median gas price counts, so that a spike does not set a day's price. */
   public static final Duration GAS_PERIOD = Duration.ofHours(6);
 
-  /** A price falls only by more than one part in this many, because it can change once a day. */
+  /**
+   * A price is lowered only if it would fall by more than one part in this many. It can change only
+   * once a day, so a smaller fall is not worth the change.
+   */
   private static final BigInteger FALL_DIVISOR = BigInteger.TEN;
 
   private PriceTarget() {}
 
-  /** Returns a chain's gas price over {@link #GAS_PERIOD} or, if it is younger, the present one. */
+  /**
+   * Returns a chain's median gas price over {@link #GAS_PERIOD}, or the present price if the chain
+   * is younger than that.
+   */
   public static BigInteger gasPrice(Deployment chain) throws IOException {
     Optional<BigInteger> median = chain.inbox().medianGasPrice(GAS_PERIOD);
     return median.isPresent() ? median.get() : chain.inbox().gasPrice();
   }
 
-  /** Returns whether a chain knows of an announced replacement on its connection with another. */
+  /**
+   * Returns whether a chain knows that either side of its connection with another has announced the
+   * replacement of a validator set.
+   */
   public static boolean isUnderNotice(Deployment chain, RsmId remote) throws IOException {
     if (!chain.inbox().stream(remote).isConnected()) {
       return false;
@@ -38,8 +47,9 @@ public final class PriceTarget {
   }
 
   /**
-   * Plans the steps towards a derived price. They never move the range, which would warn holders
-   * and restart notices, so the schedule may end short of the target.
+   * Plans the steps towards a derived price. They never move the range of allowed prices, so the
+   * schedule may end short of the target. A move would warn holders, and restart the waiting period
+   * of an announced replacement of a validator set.
    */
   public static PriceChange plan(StreamPrice stream, Price target) {
     Price present = stream.price();

@@ -49,7 +49,8 @@ public record StreamPrice(
     return new StreamPrice(
         source,
         destination,
-        // Without the destination's validator set, the terms recommend the present messageGas.
+        // Without the destination's validator set, the terms recommend the present messageGas, so
+        // the extra gas for new state must not be added to it.
         source.inbox().stream(destination.id()).isConnected()
             ? terms.covering(source.inbox().gasNeedsAhead(), destination.inbox().gasNeedsAhead())
             : terms,

@@ -25,10 +25,16 @@ import java.util.TreeSet;
  * genuine payouts.
  */
 final class Cancellations {
-  /** With {@link #NUMBERS_MAX}, this keeps a call below the lowest supported gas limit. */
+  /**
+   * The most payouts that one call cancels. With {@link #NUMBERS_MAX}, this keeps the call below
+   * the lowest supported gas limit.
+   */
   static final int PAYOUTS_MAX = 50;
 
-  /** The contract reads every number of a range, also one whose payout no longer waits. */
+  /**
+   * The most payout numbers that one range may span. The contract reads every number in a range,
+   * even if its payout no longer waits.
+   */
   static final int NUMBERS_MAX = 200;
 
   private static final String CANCEL = "TokenBridge.cancel";
@@ -57,7 +63,9 @@ final class Cancellations {
   /** Returns the cancellations, the most valuable and urgent first. */
   static List<RecoveryStep> of(RecoverySide side, RecoverySide.Forged forged) {
     Cancellations all = new Cancellations(side, forged);
-    // New payouts change the best division, so a council's votes would never meet without this.
+    // Cancellations that are already proposed to the council are kept. New payouts change the best
+    // division, so otherwise validators would each propose other ranges, and none would get enough
+    // votes.
     side.proposals().forEach(proposal -> all.adopt(proposal.call()));
     while (!all.open.isEmpty()) {
       all.addNext(forged.hasRanges() ? PAYOUTS_MAX : 1);
@@ -74,7 +82,10 @@ final class Cancellations {
     return List.of(new BigInteger(first), new BigInteger(call.getLast()));
   }
 
-  /** Keeps a proposed cancellation if it fits, and both of its ends are forged payouts. */
+  /**
+   * Keeps a cancellation that the council has been asked to approve, if it fits a transaction, and
+   * its first and last numbers are forged payouts.
+   */
   private void adopt(List<String> call) {
     boolean isOwnRange =
         call.getFirst().equals(CANCEL_RANGE) && call.get(1).equals(side.remote().toString());

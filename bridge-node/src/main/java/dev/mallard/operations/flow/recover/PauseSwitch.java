@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** A guardian's switch for the traffic with one remote chain. */
+/** The switch with which the guardian pauses one contract's traffic with one remote chain. */
 public record PauseSwitch(Deployment chain, Part part, BigInteger remote) {
   /** Returns the switches that stop the given parts, for each connected chain. */
   public static List<PauseSwitch> all(Deployment chain, List<Part> parts) throws IOException {

@@ -66,7 +66,10 @@ public final class RecoveryText {
     return text.lines;
   }
 
-  /** Returns a line for each step. After a flood, most cancellations are only counted. */
+  /**
+   * Returns a line for each step. If there are many cancellations, it shows the first few and only
+   * counts the rest.
+   */
   public static List<String> steps(RecoveryFacts facts, List<RecoveryStep> steps) {
     List<String> lines = new ArrayList<>();
     long all = steps.stream().filter(step -> step.action() == Action.CANCEL).count();

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A listed route whose issuer must act after a forgery. The bridge's own steps neither include nor
- * wait for that.
+ * A listed token route whose issuer must act after a forgery. The bridge's own recovery steps
+ * neither include the issuer's, nor wait for them.
  *
  * @param route its address on the stream's destination
  * @param forgedPayouts the ids of its waiting payouts whose entries were not found on the source

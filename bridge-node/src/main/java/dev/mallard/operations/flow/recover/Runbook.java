@@ -22,12 +22,17 @@ import java.util.stream.Stream;
 /**
  * The recovery after a forgery, as a pure function from a stream's facts to its next steps.
  *
- * <p>Payouts stay paused while the forgers can cause new ones, and until theirs are cancelled. Then
- * the notice runs, which any pause or cancellation restarts. After it, the administrator re-anchors
- * the Inbox with the source's new validators.
+ * <p>The forgers are the validators that signed false entries. Payouts stay paused while they can
+ * cause new ones, and until their payouts are cancelled. Then the notice runs: the waiting period
+ * before a validator set may be replaced, which any pause or cancellation restarts. After it, the
+ * administrator re-anchors the Inbox, which sets it back to its last genuine delivery and gives it
+ * the source's new validators.
  */
 public final class Runbook {
-  /** How long before its end a pause is prolonged. It leaves two days before the first alert. */
+  /**
+   * How long before its end a pause should be prolonged. That leaves two days to do so before
+   * {@link #ALERT_LEAD} causes an alert.
+   */
   static final Duration PROLONG_LEAD = Duration.ofDays(5);
 
   /** The time that an administrator gets for a single transaction. */
@@ -59,14 +64,16 @@ public final class Runbook {
     return runbook.steps.stream()
         .sorted(
             Comparator.comparing((RecoveryStep step) -> !step.isDue())
-                // Re-anchoring stops all forged payouts at once.
+                // Re-anchoring the Inbox comes first if it is due, because it stops all forged
+                // payouts at once.
                 .thenComparing(step -> !step.isDue() || step.action() != Action.REANCHOR))
         .toList();
   }
 
   /**
-   * Returns the steps for a chain whose streams cannot be compared. Forgers can cause that by
-   * halting their own chain, so a running pause must not end.
+   * Returns the steps for a chain whose streams cannot be compared with the other chain. Validators
+   * that have forged entries can cause that by halting their own chain, so a running pause must be
+   * prolonged.
    */
   public static List<RecoveryStep> precautions(RecoverySide side) {
     return side.payouts().isPaused() ? List.of(prolong(side)) : List.of();
@@ -103,7 +110,8 @@ public final class Runbook {
       holdDestination();
     }
     holdSource();
-    // Without a pause the payouts fall due within days, whereas bonds stay for a week or more.
+    // Without a pause, cancelling is more urgent than slashing: the forged payouts fall due within
+    // days, whereas the signers' bonds stay slashable for a week or more.
     boolean isPaused = destination.payouts().isPaused();
     if (!isPaused) {
       cancelPayouts();
@@ -130,7 +138,10 @@ public final class Runbook {
     return facts.history().isForged() && !facts.history().isRewinding();
   }
 
-  /** Returns whether the forgers could gain if the destination were not paused. */
+  /**
+   * Returns whether payouts on the destination must be paused, because the validators behind a
+   * forgery could otherwise gain.
+   */
   private boolean mustHold() {
     return awaitsReanchor()
         && facts.contracts().hasTokens()
@@ -145,8 +156,9 @@ public final class Runbook {
   }
 
   /**
-   * A cancellation restarts the notice, so it is left to the rewind if that can come before any
-   * forged payout is due.
+   * Returns whether the forged payouts must be cancelled now. A cancellation restarts the waiting
+   * period before the validator set can be replaced. It is therefore left to the rewind of the
+   * Inbox, if that can come before any forged payout is due.
    */
   private boolean mustCancel() {
     if (!awaitsReanchor() || facts.payouts().isEmpty()) {
@@ -188,9 +200,13 @@ public final class Runbook {
   }
 
   /**
-   * Just before the re-anchoring, a pause would delay the forgers' removal by a whole notice. And
-   * their next genuine delivery can correct a false bundle number, which ends the recovery: the
-   * pause would run out, and their first forged payout would fall into its cooldown.
+   * Returns whether the guardian should not pause yet, although there is a forgery.
+   *
+   * <p>Just before the Inbox can be re-anchored, a pause would restart the whole waiting period,
+   * and so delay the removal of the forging validators. If the only forgery is a false bundle
+   * number, their next genuine delivery can correct it, which ends the recovery. The pause would
+   * then run out, and their first forged payout could come during the cooldown in which the
+   * guardian cannot pause again.
    */
   private boolean shouldSavePause() {
     return canReanchorNow()
@@ -211,8 +227,9 @@ public final class Runbook {
   }
 
   /**
-   * A pause on the source that runs out starts a cooldown, so it is kept while the forgers can
-   * still provoke refunds.
+   * Adds the steps that hold the refunds of forged transfers on the source. Once a pause runs out,
+   * the guardian cannot pause again for a while, so a running pause is prolonged while a forgery
+   * can still cause refunds.
    */
   private void holdSource() {
     boolean isOpen = facts.reverse().trustedUntil().isPresent();
@@ -261,8 +278,9 @@ public final class Runbook {
   }
 
   /**
-   * The source's nodes may be the forgers', or offline if their set has expired, so another account
-   * must deliver the reverse stream.
+   * Adds the steps that deliver the reverse stream, from the destination to the source. Another
+   * account must do that, because the source's nodes may belong to the forging validators, or be
+   * offline if their set has expired.
    */
   private void deliverReverse() {
     RecoveryFacts.Reverse reverse = facts.reverse();
@@ -289,7 +307,9 @@ public final class Runbook {
     }
   }
 
-  /** Returns whether refunds that arrive now would wait long enough to be cancelled. */
+  /**
+   * Returns whether a chain's payouts stay paused long enough to cancel refunds that arrive now.
+   */
   public static boolean holdsRefunds(RecoverySide side) {
     return side.payouts().holdsRefunds(side.now());
   }
@@ -303,7 +323,8 @@ public final class Runbook {
       boolean isEarly = facts.acceptsDeliveries() && destination.payouts().isPaused();
       steps.add(RecoveryStep.of(Action.LIMIT, destination).blockedIf(isEarly));
     }
-    // If the source has sent the entries after all, its stream can bring a new set by itself.
+    // If the source has sent the disputed entries after all, its stream still works, and can
+    // deliver a new validator set without the administrator.
     boolean isStreamLive = !facts.history().hasDiverged() && facts.acceptsDeliveries();
     if (isStreamLive && facts.validators().areSignersOut()) {
       steps.add(RecoveryStep.of(Action.DISMISS, destination));

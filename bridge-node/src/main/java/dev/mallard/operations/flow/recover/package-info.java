@@ -1,4 +1,7 @@
-/** Derives the next steps of a recovery from its facts, and words them. It reads no chain. */
+/**
+ * Derives the next steps of the recovery from a forgery, and words them. Only {@code PauseSwitch}
+ * and {@code RouteAttention} read a chain; the other classes work on given facts.
+ */
 @NullMarked
 package dev.mallard.operations.flow.recover;
 

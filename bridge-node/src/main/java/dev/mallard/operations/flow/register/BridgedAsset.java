@@ -44,7 +44,10 @@ public record BridgedAsset(
     return metadata.decimals().orElseThrow();
   }
 
-  /** Returns the form of the wrapped token on a chain. An existing one keeps its unit. */
+  /**
+   * Returns the form of the wrapped token on a chain. If that token exists already, the form keeps
+   * its decimals.
+   */
   Wrapping formOn(Planner destination) throws IOException {
     TokenRules rules = destination.deployment().family().traits().tokenRules();
     Optional<LocalToken> existing = destination.deployment().tokenBridge().find(id());

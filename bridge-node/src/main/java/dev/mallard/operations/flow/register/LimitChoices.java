@@ -5,7 +5,10 @@ import java.util.Map;
 
 /** The user's choice of rate limits. */
 public interface LimitChoices {
-  /** Returns the choices in the given order. A token without one gets no call. */
+  /**
+   * Returns the chosen rate limit of each token, in the given order. No limit is set for a token
+   * that the result lacks.
+   */
   Map<BridgedAsset, LimitChoice> choose(List<BridgedAsset> tokens);
 
   /** Says in the imperative whether limits will be set, without amounts. */

@@ -127,8 +127,8 @@ public final class LimitSetup {
   }
 
   /**
-   * Fails if either chain cannot set the user's limit, or needs one that is missing. It needs no
-   * epoch.
+   * Fails if either chain cannot set the user's limit, or needs a limit that the user has not
+   * given. It works even before the chains' first epochs have begun.
    */
   static void check(BridgedAsset asset, Planner other, LimitChoice choice) throws IOException {
     for (Direction direction : Direction.both(asset, other)) {
@@ -177,7 +177,8 @@ public final class LimitSetup {
     }
     Rate rate = chosen.get();
     Change registration = direction.registration();
-    // The change is planned first: it notices every call that the reads below are too early to see.
+    // The change is planned before the reads below. If another run sets the limit too late for
+    // those reads to see it, the change still notices that call.
     Change change = direction.set(registration, rate, direction.describe(rate, choice));
     if (!registration.call().isDone()) {
       changes.add(change);
@@ -189,14 +190,18 @@ public final class LimitSetup {
         keep(direction, limit.get(), rate, change.hasRole());
       }
     } else if (rate.isNone() && direction.wasLimitSet().orElse(true)) {
-      // Without the logs, each repeat would pay to record this choice again.
+      // No call is planned if the logs cannot tell whether "no limit" is already recorded.
+      // Otherwise each repeat would pay to record that choice again.
       notes.add(noLimit(direction) + ".");
     } else {
       changes.add(change);
     }
   }
 
-  /** Notes a limit other than the chosen one, and fails if it protects less and is the user's. */
+  /**
+   * Tells the user that an existing limit stays, although it differs from the chosen one. Fails
+   * instead if its capacity is higher than the chosen one, and the user's account may change it.
+   */
   private void keep(Direction direction, RateLimit limit, Rate chosen, boolean hasRole)
       throws Refusal {
     String kept =

@@ -61,8 +61,9 @@ public record OriginToken(Deployment chain, BridgeAddress address, TokenMetadata
   }
 
   /**
-   * Says why wrapping the token for a chain would give it a second form beside a listed route's.
-   * Every connection wraps the native token, so that is no objection.
+   * Returns an objection if a listed token route already carries the token, so that wrapping it
+   * would create a second token on the destination. The native token gets no objection, because
+   * every connection wraps it.
    */
   public Optional<String> routeObjection(Deployment destination) throws IOException {
     if (id().isNative() || chain.routes().isEmpty()) {
@@ -93,7 +94,8 @@ public record OriginToken(Deployment chain, BridgeAddress address, TokenMetadata
   }
 
   /**
-   * Describes how a wrapped token's decimals, with those that it drops, differ from this token's.
+   * Describes the mismatch, if a wrapped token's decimals plus those that it drops differ from this
+   * token's decimals.
    */
   Optional<String> decimalsMismatch(LocalToken wrapped) {
     return new TokenMetadata("", "", reported.decimals())

@@ -56,7 +56,10 @@ public final class TokenLink {
     return warnings;
   }
 
-  /** Chooses the rate limits that were never set, and returns notes about the others. */
+  /**
+   * Plans the rate limits that were never set, and returns notes for the user about the limits that
+   * stay as they are.
+   */
   public List<String> chooseLimits() throws IOException {
     for (var choice : choices.entrySet()) {
       BridgedAsset asset = choice.getKey();
@@ -93,7 +96,10 @@ public final class TokenLink {
     return plans;
   }
 
-  /** Returns the chosen limits that are not set yet, on the chains that have bound their peer. */
+  /**
+   * Returns the chosen limits that are not set yet, on the chains that have registered the other
+   * chain's TokenBridge.
+   */
   public List<Change> missingLimits() throws IOException {
     List<Change> missing = new ArrayList<>();
     for (Planner chain : List.of(left.admin(), right.admin())) {
@@ -108,7 +114,10 @@ public final class TokenLink {
     return missing;
   }
 
-  /** Returns the calls that the chains with a bound peer still need to raise their arrival gas. */
+  /**
+   * Returns the calls that are still needed to give transfers enough gas on their destination, on
+   * the chains that have registered the other chain's TokenBridge.
+   */
   public List<Change> missingArrivalGas() throws IOException {
     List<Change> missing = new ArrayList<>();
     for (Planner chain : List.of(left.admin(), right.admin())) {

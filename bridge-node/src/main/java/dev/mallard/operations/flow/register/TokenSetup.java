@@ -48,15 +48,19 @@ public final class TokenSetup {
       changes = List.copyOf(changes);
     }
 
-    /** Returns whether the origin's registration is still to come, and may reach a chain. */
+    /**
+     * Returns whether the token's registration on its origin chain is still to come, and may open
+     * deposits to the given chain.
+     */
     public boolean opensDepositsTo(RsmId chain) throws IOException {
       TokenBridgePort origin = asset.origin().deployment().tokenBridge();
       return origin.peer(chain).isPresent() && !origin.acceptsDeposits(asset.address(), chain);
     }
 
     /**
-     * Fails if a chain has wrapped the token with other decimals. An EVM chain allows deposits
-     * towards all its peers at once, so this matters also for those that are no destination.
+     * Fails if a chain has wrapped the token with other decimals. An EVM chain allows deposits to
+     * all its connected chains at once, so this also matters for a chain that the user has not
+     * named as a destination.
      */
     public void requireSameDecimals(Deployment chain) throws IOException {
       Optional<TokenMetadata> _ = existing(asset.token(), TokenMetadata.UNKNOWN, chain);

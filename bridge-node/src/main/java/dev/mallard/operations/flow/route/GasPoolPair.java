@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A sponsor's gas pools on two chains. Both are listed, have a release's code, and are linked with
- * each other.
+ * Two gas pools that sell each other's native token, one on each chain. Both are listed in their
+ * chain files, have the code of a Mallard release, and name each other as their counterpart.
  */
 public record GasPoolPair(GasPoolPort source, GasPoolPort destination) {
   /** Returns the pools between two chains. It sends no request unless both files list a pool. */

@@ -18,7 +18,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The listed contracts of one token route, which correct links in both directions connect.
+ * The contracts of one token route, as the chain files list them. Two contracts belong to the same
+ * route if each correctly names the other as its counterpart.
  *
  * @param at begins with the contract that locks the token, if there is one
  */
@@ -44,7 +45,7 @@ public record ListedRoute(List<Contract> at) {
           new Contract(chain, port, custody.get(), port.metadata(), port.roles(), port.links()));
     }
 
-    /** Returns whether this contract takes new transfers for another of its route. */
+    /** Returns whether this contract takes new transfers to another contract of its route. */
     public boolean isOpenTo(Contract other) {
       RouteLink link = links.get(other.chain.id());
       return link != null && link.isOpen();
@@ -111,7 +112,10 @@ public record ListedRoute(List<Contract> at) {
     return at.stream().anyMatch(from -> destinations(from).stream().anyMatch(from::isOpenTo));
   }
 
-  /** Returns the contracts with which one of them is linked in both directions. */
+  /**
+   * Returns the route's contracts that the given one names as its counterparts, and that name it in
+   * turn.
+   */
   public List<Contract> destinations(Contract source) {
     return at.stream().filter(source::isLinkedWith).toList();
   }

@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A route's contracts on two chains. Both are listed, have a release's code, and are linked
- * correctly with each other.
+ * A token route's contracts on two chains. Both are listed in their chain files, have the code of a
+ * Mallard release, and correctly name each other as their counterpart.
  */
 public record RoutePair(End source, End destination) {
-  /** One of the two contracts, with its link to the other. */
+  /** One of the route's two contracts, with its settings for the other chain. */
   public record End(Deployment chain, RoutePort route, RouteCustody custody, RouteLink link) {
     private static List<End> all(Deployment chain, Deployment other) throws IOException {
       return other.routes().isEmpty() ? List.of() : all(chain, other.id());
@@ -56,8 +56,8 @@ public record RoutePair(End source, End destination) {
   }
 
   /**
-   * Returns the source's contracts of the routes to a chain that cannot be read. Its file must list
-   * their peers.
+   * Returns the source's route contracts that lead to a chain which cannot be read. A contract is
+   * included only if that chain's file lists its counterpart.
    */
   public static List<End> towards(Deployment source, ChainDescriptor destination)
       throws IOException {
@@ -104,7 +104,10 @@ public record RoutePair(End source, End destination) {
         && isAboveLimit(source.route.limit(destination.chain.id()), amount);
   }
 
-  /** Returns false if tokens go to the chain that locks them, which holders may always try. */
+  /**
+   * Returns whether a transfer counts as a deposit, which is checked more strictly. It does not if
+   * the tokens go to the chain that locks them, which holders may always try.
+   */
   public boolean isDeposit() {
     return !source.link.isLocking();
   }

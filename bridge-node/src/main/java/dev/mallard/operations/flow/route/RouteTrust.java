@@ -24,8 +24,9 @@ public final class RouteTrust {
   }
 
   /**
-   * Returns a sentence about the route of some contracts. A linked contract that is unlisted or
-   * unreadable counts as having no verifier.
+   * Returns a sentence that says whom the holders trust, given some of a token route's contracts.
+   * The route's contract on another chain counts as having no verifier if it is unlisted or
+   * unreadable.
    *
    * @param chains opens a chain, or returns empty if it has no file
    */

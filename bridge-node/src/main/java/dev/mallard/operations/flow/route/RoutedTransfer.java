@@ -18,7 +18,10 @@ import org.apache.tuweni.bytes.Bytes;
 
 /** A transfer that a listed route has sent. The records of its two chains give its stage. */
 public record RoutedTransfer(RoutePair pair, RouteTransfer transfer) {
-  /** The payout and then the refund may each stop waiting during a read. */
+  /**
+   * The most attempts to read a transfer's stage. A read must be repeated if the payout stops
+   * waiting during it, and once more if the refund does.
+   */
   private static final int READS_MAX = 3;
 
   /** How far a transfer has come. */
@@ -42,10 +45,16 @@ public record RoutedTransfer(RoutePair pair, RouteTransfer transfer) {
   /** The payout waits on the destination. */
   public record PayoutWaits(Payout payout) implements Stage {}
 
-  /** The transfer has failed or was cancelled, and only a new rejection can refund it. */
+  /**
+   * The transfer has failed or was cancelled. It is refunded only once an account has the
+   * destination send a new rejection, the message that it will never pay the transfer.
+   */
   public record Unpaid() implements Stage {}
 
-  /** The message with the transfer's rejection is in flight. */
+  /**
+   * The destination has rejected the transfer, and the message that lets the source refund it is in
+   * flight.
+   */
   public record Rejected(MessageId rejection) implements Stage {}
 
   /** The refund waits on the source. */
@@ -102,8 +111,9 @@ public record RoutedTransfer(RoutePair pair, RouteTransfer transfer) {
   }
 
   /**
-   * Returns empty if the payout stopped waiting during the read. Each Inbox is read before its
-   * route, which may then only be further ahead.
+   * Reads the stage once, and returns empty if a payout stopped waiting during the read. On each
+   * chain the Inbox is read before the route, so the route's state is at least as new as the
+   * Inbox's.
    */
   private Optional<Stage> readStage() throws IOException {
     boolean hasArrived = hasAccepted(pair.destination(), id());

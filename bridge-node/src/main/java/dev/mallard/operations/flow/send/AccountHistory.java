@@ -23,8 +23,9 @@ public interface AccountHistory {
   }
 
   /**
-   * Returns the newest transaction of this command whose label has the prefix, and that has
-   * executed or may. The rest of its label can hold what its step was planned from.
+   * Returns this command's newest transaction whose label has the prefix, and that has executed or
+   * may still. A planner can store in the rest of the label the values from which it planned the
+   * step.
    */
   default Optional<TransactionRecord> newest(String prefix) {
     return Optional.empty();
@@ -33,7 +34,10 @@ public interface AccountHistory {
   /** Removes the labels with the prefix from this command's records. */
   default void forget(String prefix) {}
 
-  /** Returns the slot of an earlier transaction whose place the account's next one takes. */
+  /**
+   * Returns the nonce of an earlier run's pending transaction that the account's next transaction
+   * will replace, if there is one.
+   */
   default Optional<Long> supersededSlot() {
     return Optional.empty();
   }

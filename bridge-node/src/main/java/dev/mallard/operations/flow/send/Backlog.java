@@ -3,7 +3,7 @@ package dev.mallard.operations.flow.send;
 import java.io.IOException;
 
 /**
- * The pooled transactions behind which an account's next one would wait.
+ * An account's transactions in the chain node's pool, behind which its next transaction would wait.
  *
  * @param first the lowest unmined nonce
  * @param end the nonce that follows them

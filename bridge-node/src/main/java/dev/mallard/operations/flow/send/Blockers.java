@@ -18,9 +18,10 @@ import java.util.function.Predicate;
  * same account would wait. A command names them before its plan is confirmed, also in a dry run.
  *
  * <p>Normally the user is asked whether to finish such a transaction, with higher fees if
- * necessary. The transaction of a guarded step is left as it is, and the command waits behind it.
- * An urgent command, such as a pause, does not ask. It takes the transaction's nonce if that is the
- * account's lowest open one, and the transaction is stuck or in no visible pool.
+ * necessary. The transaction of a guarded step, which only its own command may send again, is left
+ * as it is, and the command waits behind it. An urgent command, such as a pause, does not ask. It
+ * takes the transaction's nonce if that is the account's lowest open one, and the transaction is
+ * stuck or in no visible pool.
  *
  * <p>A transaction that no pool holds is never sent, because the user may have meant to abort it.
  * The fees of a transaction without a record are never raised.
@@ -30,7 +31,10 @@ final class Blockers {
   private final Tracker tracker;
   private final Journal journal;
 
-  /** The ids that the user has heard of, and has not declined. */
+  /**
+   * The ids of the pending transactions that the user has been told about, and has not declined to
+   * finish.
+   */
   private final Set<String> announced = new HashSet<>();
 
   /** For each account, the earlier transaction in whose place this run sends. */
@@ -42,20 +46,26 @@ final class Blockers {
     this.journal = tracker.journal();
   }
 
-  /** Has a new transaction take the place of an open one. */
+  /** Makes the account's next transaction replace an earlier one that can still execute. */
   void supersede(TransactionRecord open) {
     superseded.merge(
         open.sender(), open, (known, next) -> holdsNonceOf(known, next) ? known : next);
   }
 
-  /** Of two records with one nonce, a pool probably holds the one that it shows, or the newer. */
+  /**
+   * Returns whether {@code known} rather than {@code other} probably occupies the nonce that both
+   * have. That is the transaction that the node's pool shows, or else the newer one.
+   */
   private static boolean holdsNonceOf(TransactionRecord known, TransactionRecord other) {
     return known.sender().hasNonces()
         && other.status() != Status.POOLED
         && (known.status() == Status.POOLED || known.sentMillis() > other.sentMillis());
   }
 
-  /** Returns the slot to reuse. A nonce that no pool shows is the account's next one anyway. */
+  /**
+   * Returns the nonce of the pooled transaction that this run replaces. It is empty if no pool
+   * shows that transaction, because its nonce is then the account's next one anyway.
+   */
   Optional<Long> supersededSlot(Sender sender) {
     return superseded(sender)
         .filter(one -> one.status() == Status.POOLED)
@@ -70,7 +80,10 @@ final class Blockers {
     superseded.remove(sender);
   }
 
-  /** Names an account's blockers, and asks whether to finish them. Sends nothing. */
+  /**
+   * Tells the user which pending transactions of interrupted runs would delay an account's next
+   * one, and asks whether to finish them. Sends nothing.
+   */
   void announce(TransactionPort<?> port) throws IOException {
     visit(port, /* finishes= */ false);
     if (invocation.isUrgent() && port.sender().hasNonces()) {
@@ -81,7 +94,10 @@ final class Blockers {
     }
   }
 
-  /** Finishes an account's blockers. First asks about any that has not been announced. */
+  /**
+   * Finishes the pending transactions of interrupted runs that would delay an account's next one.
+   * It first asks about any that the user has not been told about.
+   */
   void finish(TransactionPort<?> port) throws IOException {
     if (!invocation.isUrgent()) {
       visit(port, /* finishes= */ true);
@@ -145,7 +161,8 @@ final class Blockers {
     }
     Invocation.User user = invocation.user();
     String text = "an interrupted command's " + pooled.describe();
-    // Outbidding a transaction that is about to be mined would lose the nonce, and with it time.
+    // An urgent command replaces only a stuck transaction. If it tried to outbid one that is about
+    // to be mined, it would lose the race for the nonce, and with it time.
     if (invocation.isUrgent()
         && pooled.signed().slot() == firstOpenSlot
         && tracker.isStuck(pooled)) {

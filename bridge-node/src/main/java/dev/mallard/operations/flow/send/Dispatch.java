@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * A family's answers to the {@link Executor} while that sends one planned transaction, perhaps in
- * several attempts. A dispatch itself signs and sends nothing.
+ * The family-specific part of sending one planned transaction, which the {@link Executor} calls to
+ * build it and to decide on further attempts. A dispatch itself signs and sends nothing.
  *
  * @param <U> the family's unsigned transaction
  * @param <R> the result that the transaction's step receives
@@ -50,7 +50,10 @@ public interface Dispatch<U, R> {
   /** Returns the result of the transaction that a block includes. Fails if it has reverted. */
   R result(String id) throws IOException;
 
-  /** Returns the means to get ahead of pending transactions, if this urgent transaction can. */
+  /**
+   * Returns the means to replace the account's pending transactions, if this transaction is urgent
+   * and can do that.
+   */
   default Optional<Overtaking<U>> overtaking() {
     return Optional.empty();
   }
@@ -60,7 +63,10 @@ public interface Dispatch<U, R> {
     /** Gives the next attempt this nonce. */
     void take(UrgentNonces.Choice choice);
 
-    /** Returns the port for waiting behind the pending one, if it could not be outbid. */
+    /**
+     * Returns the port with which to queue behind the pending transaction, if the failure means
+     * that it could not be outbid.
+     */
     Optional<TransactionPort<U>> portBehind(IOException failure);
 
     /** Gives the next attempt the nonce that follows the pending transactions. */

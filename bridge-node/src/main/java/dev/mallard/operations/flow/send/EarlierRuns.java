@@ -8,7 +8,7 @@ import java.io.IOException;
  */
 @FunctionalInterface
 public interface EarlierRuns {
-  /** For code that only reads or previews, and for test networks. */
+  /** Finds no earlier runs. It is for code that only reads or previews, and for test networks. */
   EarlierRuns NONE = _ -> AccountHistory.none();
 
   /**

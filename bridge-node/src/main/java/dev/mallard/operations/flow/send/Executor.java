@@ -21,9 +21,10 @@ import java.util.function.Consumer;
  * Shows the plans of one run of a command, and sends or exports their transactions. It builds,
  * signs, records and only then sends each. Its record and its locks last until it is closed.
  *
- * <p>Most commands work towards a state that the chain shows. Their repeat only has to finish what
- * is pending before it plans. A payment leaves no such state, so its steps have labels, and the
- * record that its repeat continues says which of them have executed.
+ * <p>Most commands work towards a state that the chain shows. When such a command is repeated, it
+ * only has to finish its pending transactions before it plans. A payment leaves no such state, so
+ * its steps have labels. A repeated payment continues the earlier run's record, which says which
+ * labelled steps have executed.
  */
 public final class Executor implements AutoCloseable {
   /** The label of a step that {@code transfer --follow} can find. */
@@ -44,7 +45,10 @@ public final class Executor implements AutoCloseable {
   private final Exports exports;
   private final Repeats repeats;
 
-  /** The open executors of this command's rounds and urgent plans. */
+  /**
+   * The executors that this one has created and that are still open: one for each {@link #newRound}
+   * and each urgent plan.
+   */
   private final Set<Executor> parts = ConcurrentHashMap.newKeySet();
 
   private Optional<Executor> whole = Optional.empty();
@@ -65,7 +69,10 @@ public final class Executor implements AutoCloseable {
     this(folder, invocation, clock, new UrgentQueue(clock).join("", 0, /* hasPriority= */ true));
   }
 
-  /** Creates an executor that, if it is urgent, shares its nonces with other runs of a queue. */
+  /**
+   * Creates an executor that, if its run is urgent, coordinates its nonces with the other runs of
+   * an {@link UrgentQueue}.
+   */
   public Executor(
       Path folder, Invocation invocation, InstantSource clock, UrgentQueue.Ticket place) {
     Optional<UrgentQueue.Ticket> ticket = Optional.of(place).filter(_ -> invocation.isUrgent());
@@ -99,8 +106,9 @@ public final class Executor implements AutoCloseable {
   }
 
   /**
-   * Returns the executor of one round of a command that repeats its work indefinitely. Each round
-   * has a record of its own, and continues those of failed rounds as a repeated command would.
+   * Returns a new executor for one iteration of a command that repeats its work indefinitely. Each
+   * iteration has a record of its own, and continues the records of failed iterations as a repeated
+   * command would.
    */
   public Executor newRound() {
     return newPart(invocation);
@@ -144,7 +152,9 @@ public final class Executor implements AutoCloseable {
 
   // --- Earlier runs ---
 
-  /** Returns what the code that opens this command's accounts needs. */
+  /**
+   * Returns the resolver of this command's interrupted runs, with which its chains must be opened.
+   */
   public EarlierRuns earlierRuns() {
     return repeats;
   }
@@ -162,9 +172,10 @@ public final class Executor implements AutoCloseable {
   }
 
   /**
-   * Returns whether an earlier run's file has ended the command: it holds this payment and is
-   * outstanding, or it has completed the work of {@link #executeLast}. Such a command asks this as
-   * soon as it has opened its account, because its checks could refuse what is already under way.
+   * Returns whether this command has nothing to do because of a file of unsigned transactions that
+   * an earlier run has exported. Either that file holds this payment and may still execute, or it
+   * has completed the work of {@link #executeLast}. A command calls this as soon as it has opened
+   * its account, because its checks could refuse an action that is already in flight.
    */
   public boolean hasEnded() {
     return repeats.ending().isPresent();
@@ -175,7 +186,10 @@ public final class Executor implements AutoCloseable {
     return repeats.ending().orElseThrow();
   }
 
-  /** Returns the newest file that this run has written or named again. */
+  /**
+   * Returns the newest file of unsigned transactions that this run has written, or has pointed the
+   * user to again.
+   */
   public Optional<Execution.ExportedFile> exportedFile() {
     return exports.newestFile();
   }
@@ -236,9 +250,9 @@ public final class Executor implements AutoCloseable {
   }
 
   /**
-   * Executes the whole work of a command that would refuse or redo it when repeated. If it is
-   * exported, the repeat that finds it executed {@link #hasEnded}. The plan's last step must send
-   * one transaction.
+   * Executes the whole work of a command that would refuse or redo that work when repeated. If the
+   * plan is exported, {@link #hasEnded} is true for the later run that finds it executed. The
+   * plan's last step must send one transaction.
    */
   public Execution executeLast(Plan plan) throws IOException {
     exports.markLastPlan();
@@ -252,7 +266,10 @@ public final class Executor implements AutoCloseable {
     return run(plans, user::tellProgress);
   }
 
-  /** Steps are checked against the present state, so a file ends before one that depends on it. */
+  /**
+   * Writes the plans' next transactions to a file, unsigned. Steps are checked against the chain's
+   * present state, so the file ends before a step that depends on an earlier one in it.
+   */
   private Execution export(List<Plan> plans) throws IOException {
     Execution end;
     try {
@@ -329,7 +346,8 @@ public final class Executor implements AutoCloseable {
 
   /** Does a step's work. It stops early if a transaction is skipped, or ends an exported file. */
   private Execution perform(Work all, Turn turn) throws IOException {
-    // A delivery can defer its rest thousands of times, which must not deepen the call stack.
+    // A delivery can defer the rest of its work thousands of times, so an explicit stack is used
+    // instead of recursion.
     Deque<Work> open = new ArrayDeque<>(List.of(all));
     Execution end = NOTHING_SENT;
     while (end.isDone() && !open.isEmpty()) {
@@ -462,8 +480,9 @@ public final class Executor implements AutoCloseable {
       return new Execution.Executed(List.of(tracker.broadcast(port, recorded)));
     } catch (TransactionPort.Dropped dropped) {
       if (rival.isPresent() && !invocation.isUrgent()) {
-        // The reason itself would lead to an attempt with the next nonce, without the step's
-        // checks.
+        // The earlier transaction with this nonce may have been mined instead, so the command
+        // stops. Throwing the original reason would cause an attempt with the next nonce, without
+        // the step's checks.
         user.tellProgress(String.valueOf(dropped.getMessage()));
         throw repeats.stalePlan(rival.get());
       }

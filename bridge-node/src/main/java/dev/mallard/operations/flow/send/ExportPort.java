@@ -13,10 +13,16 @@ import org.apache.tuweni.bytes.Bytes;
  * @param <U> the family's unsigned transaction
  */
 public interface ExportPort<U> {
-  /** The part of a stored form that is equal for transactions that make the same calls. */
+  /**
+   * The key in {@link SignedTransaction#content} whose value is equal for transactions that make
+   * the same calls.
+   */
   String CALLS = "calls";
 
-  /** Returns whether a file becomes invalid by itself, after its slot. */
+  /**
+   * Returns whether an exported file becomes invalid by itself, after the last round in which its
+   * transactions are valid.
+   */
   boolean expires();
 
   /** Returns what a transaction pays for, or an empty text if that cannot be paid twice. */
@@ -37,10 +43,11 @@ public interface ExportPort<U> {
   boolean fits(List<TransactionRecord> batch) throws IOException;
 
   /**
-   * Returns the transaction with its status on chain. That is open only if handing out its file
-   * again is safe.
+   * Returns the transaction with its status on chain. The status says that it can still execute
+   * only if it is safe to hand out its file again.
    *
-   * @param claims gives an execution to this record, where equal ones cannot be told apart
+   * @param claims assigns an execution on chain to this record, where equal transactions cannot be
+   *     told apart
    */
   TransactionRecord lookUp(TransactionRecord exported, Claims claims) throws IOException;
 
@@ -59,7 +66,10 @@ public interface ExportPort<U> {
   /** Returns lines that say how to sign and send a file. */
   List<String> instructions(Path file, List<TransactionRecord> batch);
 
-  /** Keeps two payments from counting one execution. */
+  /**
+   * Assigns each execution on chain to one record, so that two equal payments do not both count it
+   * as theirs.
+   */
   @FunctionalInterface
   interface Claims {
     /** Returns false if the execution belongs to another record. */

@@ -28,21 +28,33 @@ import org.apache.tuweni.bytes.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records and writes the transactions that a run exports, and follows those of earlier runs. A
- * command has one file outstanding: until that has executed, expired or been discarded, a repeat
- * names it again.
+ * Records and writes the unsigned transactions that a run exports for offline signing, and follows
+ * those of earlier runs. A command has at most one outstanding file. Until that file has executed,
+ * expired or been discarded, a repeated command points to it instead of writing another.
  */
 final class Exports {
-  /** The part of a record's content that names its file. */
+  /**
+   * The key in {@link SignedTransaction#content} for the name of the file that holds the
+   * transaction.
+   */
   static final String FILE = "file";
 
-  /** The part with the number of transactions in that file. */
+  /**
+   * The key in {@link SignedTransaction#content} for the number of transactions in the
+   * transaction's file.
+   */
   private static final String FILE_SIZE = "fileSize";
 
-  /** The part that marks the transaction whose execution completes its command. */
+  /**
+   * The key in {@link SignedTransaction#content} that marks the transaction whose execution
+   * completes its command.
+   */
   private static final String LAST = "last";
 
-  /** After this time, a repeat more likely means a new action than the one that has executed. */
+  /**
+   * If the command's exported transaction executed longer ago than this, a repeated command more
+   * likely means a new action than the one that has executed.
+   */
   private static final Duration COMPLETION_AGE_MAX = Duration.ofDays(1);
 
   private static final DateTimeFormatter NAME_TIME =
@@ -55,7 +67,10 @@ final class Exports {
   private final LabelledSteps labelled;
   private final List<TransactionRecord> batch = new ArrayList<>();
 
-  /** This command's earlier transactions that may still execute, or may have unnoticed. */
+  /**
+   * This command's earlier exported transactions that may still execute, or may have executed
+   * unnoticed.
+   */
   private final Map<Place, TransactionRecord> outstanding = new LinkedHashMap<>();
 
   private List<String> planned = List.of();
@@ -87,11 +102,15 @@ final class Exports {
   }
 
   void markLastPlan() {
-    // A payment's key must go on reporting it.
+    // A payment is never marked as the last plan, because a repeat with its idempotency key must go
+    // on reporting the payment.
     isLastPlan = !invocation.isPayment();
   }
 
-  /** Warns of files that a complete command no longer needs, because their records end with it. */
+  /**
+   * Warns of exported files that may still execute, although the command is complete without them.
+   * Their records are deleted when the command ends, so no later run can warn of them.
+   */
   void warnOfOutstanding() {
     if (invocation.isDryRun()) {
       return;
@@ -106,8 +125,9 @@ final class Exports {
   }
 
   /**
-   * Looks up an earlier run's transactions. Returns the command's end if they have completed it, or
-   * if a payment's file is outstanding. Any other file is named again only after its steps' checks.
+   * Looks up an earlier run's exported transactions. Returns the command's outcome if they have
+   * completed it, or if a payment's file may still execute. The user is pointed to any other file
+   * only later, once its steps have been checked again.
    */
   Optional<Execution> resume(TransactionPort<?> sending, RunRecord run) throws IOException {
     ExportPort<?> port = sending.exporter().orElseThrow();
@@ -133,7 +153,8 @@ final class Exports {
         }
         journal.settle(place, found);
         hasFoundExecution |= found.status() == Status.EXECUTED;
-        // Collecting signatures can take days, so the step counts whatever its age.
+        // Collecting signatures can take days, so the transaction is treated as sent just now. Its
+        // step then counts as done, however long ago it was exported.
         labelled.note(run, found.sentAt(clock.millis()));
       } else if (discards(port, found)) {
         journal.settle(place, found.with(Status.DROPPED));
@@ -157,7 +178,10 @@ final class Exports {
     return Optional.empty();
   }
 
-  /** Ends a command whose action is done. Its checks would refuse that action, or plan it again. */
+  /**
+   * Ends a command whose last exported transaction has executed. If the command went on, its checks
+   * would refuse the action that is already done, or plan it again.
+   */
   private Execution complete(ExportPort<?> port, Place place, TransactionRecord last)
       throws IOException {
     boolean isOld = port.sinceExecution(last).compareTo(COMPLETION_AGE_MAX) > 0;
@@ -171,8 +195,9 @@ final class Exports {
   }
 
   /**
-   * Returns whether the user gives a file up. Signed copies cannot be recalled, so a file that will
-   * expire must do so first, unless its execution would be harmless.
+   * Returns whether the user has given up an exported file with {@code --discard}. Signed copies
+   * cannot be recalled, so a file that expires can be discarded only after that, unless its
+   * execution would be harmless.
    */
   private boolean discards(ExportPort<?> port, TransactionRecord found) throws Refusal {
     if (!invocation.export().flatMap(ExportRequest::discarded).equals(Optional.of(name(found)))) {
@@ -196,7 +221,9 @@ final class Exports {
         && (found.kind() != Kind.PLAIN || found.counts() || port.spends(found.signed()));
   }
 
-  /** Says how to get a new plan in the place of a file. */
+  /**
+   * Says how the user can get rid of an outstanding exported file, so that the command plans again.
+   */
   private String remedy(ExportPort<?> port, TransactionRecord found) {
     return mustExpire(port, found)
         ? "repeat this command after round " + found.signed().slot()
@@ -206,15 +233,22 @@ final class Exports {
             + name(found);
   }
 
-  /** Refuses to send a signed bond or funding in addition to its file. */
+  /**
+   * Fails if a signed transaction would pay a bond or fund an account, and an exported file may
+   * make the same payment.
+   */
   void requireNoFilePays(TransactionPort<?> port, TransactionRecord signed) throws IOException {
-    // A payment is compared with all unfinished ones before its plan is confirmed.
+    // A command that is itself a payment needs no check here: it is compared with all unfinished
+    // payments before its plan is confirmed.
     if (!invocation.isPayment() && signed.counts() && port.exportedFiles().isPresent()) {
       requireNoRival(port.exportedFiles().orElseThrow(), signed);
     }
   }
 
-  /** Refuses a bond or funding that an undecided file may pay too, also one of other arguments. */
+  /**
+   * Fails if an exported file whose outcome is not yet recorded may pay the same bond or fund the
+   * same account, even if a command with other arguments has exported it.
+   */
   private void requireNoRival(ExportPort<?> port, TransactionRecord next) throws IOException {
     Predicate<TransactionRecord> isRival =
         one ->
@@ -262,8 +296,9 @@ final class Exports {
 
   /** Begins to export plans, and returns them in the order in which their steps are added. */
   List<Plan> begin(List<Plan> plans) {
-    // A file is for one account. Steps that belong together, such as a token and its limit, must
-    // not be parted by another chain's.
+    // The plans are grouped by payer, because a file is for one account. Steps that belong
+    // together, such as registering a token and setting its limit, must not be separated by another
+    // chain's steps.
     Map<Plan.Payer, List<Plan>> byPayer =
         plans.stream()
             .collect(Collectors.groupingBy(Plan::payer, LinkedHashMap::new, Collectors.toList()));
@@ -339,13 +374,17 @@ final class Exports {
       user.warn(changed + ": withdraw it");
       live.forEach((place, one) -> journal.settle(place, one.with(Status.DROPPED)));
     }
-    // A record without its file would block other exports.
+    // The folder is created before the record is written, because a record whose file cannot be
+    // written would block other exports.
     Files.createDirectories(request().folder());
     Place _ = journal.append(named);
     return write(port, named, /* isNew= */ true);
   }
 
-  /** Includes the size of the file, so that the rest of a partly executed one matches no plan. */
+  /**
+   * Returns the values by which two files are compared. They include the number of transactions in
+   * the file, so that the rest of a partly executed file matches no new plan.
+   */
   private static List<String> calls(List<TransactionRecord> file) {
     return file.stream()
         .map(one -> one.signed().get(FILE_SIZE) + " " + one.signed().get(ExportPort.CALLS))
@@ -364,7 +403,7 @@ final class Exports {
                     + unknown
                     + " is not an outstanding file of this command"));
     Path file = request().folder().resolve(name);
-    // An existing file may hold signatures by now.
+    // An existing file is never overwritten, because it may hold signatures by now.
     if (Files.notExists(file)) {
       Files.createDirectories(request().folder());
       AtomicFile.write(file, port.encode(name, transactions).toArray());

@@ -6,7 +6,8 @@ import java.util.Optional;
 /**
  * The properties of a command that the executor uses.
  *
- * @param request the command and the arguments that decide what it sends; a repeat has the same
+ * @param request the command and the arguments that decide what it sends; it is equal for a
+ *     repeated command
  * @param isPayment whether the command pays again when it is repeated after its success
  * @param isUrgent whether it must send promptly, and so replaces the account's pending
  *     transactions. Its calls must do no harm if they execute twice
@@ -54,7 +55,10 @@ public record Invocation(
     this(request, isPayment, isUrgent, key, isDryRun, user, Optional.empty());
   }
 
-  /** Describes a part of this command that is urgent, and has records of its own. */
+  /**
+   * Returns the properties for an urgent plan within this command. Such a plan has records of its
+   * own.
+   */
   Invocation urgently() {
     return new Invocation(
         request + " urgently",

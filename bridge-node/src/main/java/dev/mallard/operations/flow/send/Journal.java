@@ -37,7 +37,10 @@ final class Journal {
   /** Whether this run's record cannot be written, and the user has been warned. */
   private boolean isUnwritable;
 
-  /** The position of a transaction in a held record. */
+  /**
+   * The position of a transaction in the record of a run: that run's key, and the transaction's
+   * index.
+   */
   record Place(String key, int index) {}
 
   Journal(Path root, Invocation invocation, InstantSource clock) {
@@ -77,7 +80,8 @@ final class Journal {
 
   /** Makes an unfinished run's record this run's own. Returns false if that run is alive. */
   synchronized boolean takeOver(String key) throws IOException {
-    // The run may also have finished before it was locked.
+    // The run may also have finished before its record was locked, so it must still be among the
+    // unfinished runs.
     if (!adopt(key) || others(_ -> true).stream().noneMatch(run -> run.key().equals(key))) {
       return false;
     }
@@ -143,7 +147,10 @@ final class Journal {
         : "Repeat the command to finish it";
   }
 
-  /** Takes over another run's record. Returns false if that run is alive, or there is no lock. */
+  /**
+   * Locks and loads another run's record, so that this run may change it. Returns false if that run
+   * is still running, or the lock file cannot be written.
+   */
   synchronized boolean adopt(String key) throws IOException {
     try {
       if (!lock(key)) {
@@ -193,9 +200,10 @@ final class Journal {
   }
 
   /**
-   * Gives a transaction's newest id to a run, and returns whether that run may count it. Equal
-   * transactions with one nonce have one id, which must not count as two payments. Other steps work
-   * towards a state, whoever sends them.
+   * Registers a run as the owner of a transaction's newest id, and returns whether the run may
+   * count that transaction as its own. Equal transactions with one nonce have the same id, which
+   * must not count as two payments. Any other step only works towards a state, so it does not
+   * matter which run has sent it.
    */
   synchronized boolean claim(RunRecord run, TransactionRecord transaction) throws IOException {
     if (!transaction.sender().hasNonces()) {
@@ -250,7 +258,10 @@ final class Journal {
     }
   }
 
-  /** Takes the labels from such transactions, so that no repeat counts them. */
+  /**
+   * Removes the labels from the transactions that meet a condition, so that no repeated command
+   * counts their steps as done.
+   */
   synchronized void removeLabels(Predicate<TransactionRecord> condition) {
     for (String key : List.copyOf(held.keySet())) {
       places(key, condition).forEach(place -> settle(place, get(place).withoutLabel()));
@@ -276,7 +287,8 @@ final class Journal {
         folder.save(run);
       }
     } catch (IOException failure) {
-      // Only its record keeps a payment from being made twice.
+      // A payment must fail without its record, because only the record keeps it from being made
+      // twice.
       if (!isOwn || invocation.isPayment() || invocation.export().isPresent()) {
         throw new IOException(unwritable(failure), failure);
       }
@@ -303,8 +315,9 @@ final class Journal {
   }
 
   /**
-   * Returns whether this urgent run has recorded again all that an earlier one left open. A watcher
-   * retries its pause indefinitely, and must not keep a record of each attempt.
+   * Returns whether this urgent run has recorded a successor for every transaction that an earlier
+   * run left pending, so that the earlier record can be deleted. A watcher retries its pause
+   * indefinitely, and must not keep a record of each attempt.
    */
   private boolean isReplaced(RunRecord earlier) {
     return invocation.isUrgent()

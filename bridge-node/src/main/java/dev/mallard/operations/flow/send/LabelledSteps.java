@@ -14,13 +14,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Remembers the fates of the labelled transactions of the runs that this one continues.
+ * Remembers what became of the labelled transactions of the earlier runs that this run continues.
  *
  * <p>A step has a label if a second execution would do harm, and the chain's state may not show the
- * first. Examples are a payment, a council's proposal, and added stake on Algorand. The record of a
- * payment always binds a repeated command. The record of any other step binds it for {@link
- * #REUSE_AGE_MAX} after the transaction was sent. A later repeat is a new request, whatever became
- * of that transaction.
+ * first. Examples are a payment, a council's proposal, and added stake on Algorand. A repeated
+ * command always honours the record of a payment. It honours the record of any other step only for
+ * {@link #REUSE_AGE_MAX} after the transaction was sent. A later repeat is a new request, whatever
+ * became of that transaction.
  */
 final class LabelledSteps {
   /** After this time, an executed step that is no payment may be wanted again. */
@@ -28,7 +28,7 @@ final class LabelledSteps {
 
   private final Tracker tracker;
 
-  /** The fates by their run's key and their transaction's first id. */
+  /** What became of each transaction, by its run's key and its first id. */
   private final Map<String, Fate> fates = new LinkedHashMap<>();
 
   /** A transaction, and whether its execution would complete its step in this run. */
@@ -53,7 +53,10 @@ final class LabelledSteps {
         .findFirst();
   }
 
-  /** Refuses a new group for a step whose earlier group may have executed. */
+  /**
+   * Fails if a step's earlier transaction may have executed, on a chain without nonces such as
+   * Algorand. A new transaction could then repeat the step.
+   */
   void requireKnown(Sender sender, String label) throws IOException {
     Optional<TransactionRecord> unknown = find(sender, label, Status.UNKNOWN);
     if (unknown.isPresent() && !sender.hasNonces()) {

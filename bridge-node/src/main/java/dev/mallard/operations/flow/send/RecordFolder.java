@@ -125,7 +125,10 @@ final class RecordFolder implements AutoCloseable {
     return find(alias(id)).map(RunRecord::key);
   }
 
-  /** Atomically gives an id to a run unless it has an owner, and returns its owner's key. */
+  /**
+   * Atomically makes a run the owner of a transaction id, unless the id has an owner already.
+   * Returns the owner's key.
+   */
   String claim(String id, RunRecord run) throws IOException {
     try (FileLock _ =
         tryLock(alias(id))
@@ -162,7 +165,10 @@ final class RecordFolder implements AutoCloseable {
     Files.deleteIfExists(open(RunRecord.digest(run.key())));
   }
 
-  /** Archives the unfinished runs that are too old or too many, and deletes abandoned drafts. */
+  /**
+   * Archives the unfinished runs that are too old or too many, and deletes abandoned temporary
+   * files.
+   */
   void prune() throws IOException {
     Map<Path, Instant> written = new HashMap<>();
     for (Path file : list(root.resolve("open"))) {
@@ -184,7 +190,10 @@ final class RecordFolder implements AutoCloseable {
     }
   }
 
-  /** A Safe's batch does not expire, so its record must outlast any age. */
+  /**
+   * Returns whether a record has an exported transaction that may still execute. Such a record is
+   * not archived for its age, because a batch for a Safe multisignature wallet never expires.
+   */
   private static boolean hasOpenExport(Path file) {
     try {
       return read(file)
@@ -224,7 +233,10 @@ final class RecordFolder implements AutoCloseable {
     }
   }
 
-  /** The space keeps an alias apart from every idempotency key. */
+  /**
+   * Returns the key under which a transaction's id is stored. It contains a space, so it cannot
+   * equal any idempotency key.
+   */
   private static String alias(String id) {
     return "transaction " + id.toLowerCase(Locale.ROOT);
   }
@@ -271,7 +283,8 @@ final class RecordFolder implements AutoCloseable {
       throw new IOException("the record exceeds " + FILE_BYTES_MAX + " bytes");
     }
     create(parent(file));
-    // Only its owner can read a temporary file.
+    // Java creates a temporary file so that only its owner can read it, which keeps the record
+    // private.
     Path draft = Files.createTempFile(parent(file), "draft", null);
     try {
       Files.write(draft, bytes, StandardOpenOption.WRITE, StandardOpenOption.SYNC);

@@ -13,7 +13,10 @@ import java.util.function.Predicate;
  * refused, because either guess would be wrong for some user.
  */
 record RepeatedPayments(Tracker tracker) {
-  /** Shorter than a day, so that a daily job is not mistaken for a repeat of the last one. */
+  /**
+   * How long an equal command counts as a repeat of an unfinished payment. It is shorter than a
+   * day, so that a daily job is not mistaken for a repeat of the previous day's.
+   */
   private static final Duration REPEAT_AGE_MAX = Duration.ofHours(12);
 
   private static final String PAY_AGAIN =
@@ -41,7 +44,10 @@ record RepeatedPayments(Tracker tracker) {
     }
   }
 
-  /** Refuses payments that an unfinished run has spelled with other arguments, or may have. */
+  /**
+   * Fails if an unfinished run with other arguments has made one of these payments, or may have,
+   * because its record is unreadable.
+   */
   void requireNew(TransactionPort<?> port, List<String> payments) throws IOException {
     for (RunRecord run : unfinished(port, one -> payments.contains(one.payment()))) {
       refuseIfAnyCounts(lookUp(port, run), run);

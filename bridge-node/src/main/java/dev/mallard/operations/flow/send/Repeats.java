@@ -15,7 +15,11 @@ import java.util.Set;
 
 /** The part of the {@link Executor} that continues the interrupted runs of its command. */
 final class Repeats implements EarlierRuns {
-  /** After this time, a step that no pool holds has stale checks, and a new one takes its nonce. */
+  /**
+   * The longest time for which a transaction that no pool holds may be sent again. After it, the
+   * step's checks are outdated, so the step is planned again and its new transaction takes the same
+   * nonce.
+   */
   private static final Duration RESEND_AGE_MAX = Duration.ofMinutes(5);
 
   private final Invocation invocation;
@@ -130,7 +134,10 @@ final class Repeats implements EarlierRuns {
     }
   }
 
-  /** Returns the transaction to supersede, whose state may have changed since the planning. */
+  /**
+   * Returns the earlier transaction that the account's next one must replace, if any. If it can no
+   * longer execute, it may have been mined since the planning, and a run that is not urgent fails.
+   */
   Optional<TransactionRecord> superseded(TransactionPort<?> port) throws IOException {
     Optional<TransactionRecord> earlier = blockers.superseded(port.sender());
     if (earlier.isEmpty() || earlier.get().signed().slot() >= port.firstOpenSlot()) {
@@ -152,7 +159,10 @@ final class Repeats implements EarlierRuns {
             + " may have executed since this was planned: repeat the command");
   }
 
-  /** Runs work on earlier runs, whose failure must not stop an urgent command. */
+  /**
+   * Runs a task that deals with earlier runs. If this command is urgent, a failure only causes a
+   * warning, because it must not stop the command.
+   */
   private void warnIfUrgent(Plan.Preparation work) throws IOException {
     try {
       work.run();
@@ -203,7 +213,8 @@ final class Repeats implements EarlierRuns {
             run.key(),
             one -> one.sender().equals(port.sender()) && (one.counts() || one.status().isOpen()))) {
       boolean wasOpen = journal.get(place).status().isOpen();
-      // A search can read 1,000 blocks, and sending a group again is safe without one.
+      // An urgent run on Algorand skips the search, which can read 1,000 blocks. Sending the same
+      // transaction group again is safe without it.
       boolean skipsSearch = invocation.isUrgent() && !port.sender().hasNonces();
       TransactionRecord found = skipsSearch ? journal.get(place) : tracker.lookUp(port, place);
       if (found.status().isUndecided()) {

@@ -36,7 +36,10 @@ record RunRecord(
     return key.matches("run-[0-9a-f]{16}");
   }
 
-  /** Returns whether a payment without a key has got no further than a step such as an approval. */
+  /**
+   * Returns whether this run had no idempotency key, and has sent only preparatory steps such as an
+   * ERC-20 approval, but not its payment.
+   */
   boolean isOnlyPreparing() {
     return hasRandomKey() && !has(one -> !one.label().isEmpty());
   }

@@ -22,7 +22,10 @@ record Tracker(
   /** After this time, a transaction that is still in a pool counts as stuck. */
   static final Duration STUCK_AGE = Duration.ofMinutes(1);
 
-  /** A few rounds, in which a group that only another node holds reaches a block. */
+  /**
+   * How long to wait for an Algorand transaction that the node's pool does not show. In these few
+   * rounds, one that only another node holds can reach a block.
+   */
   private static final Duration RELAY_TIME = Duration.ofSeconds(15);
 
   private static final String DISPLACED = "another urgent transaction has taken its nonce";
@@ -42,7 +45,10 @@ record Tracker(
     }
   }
 
-  /** Returns false if another run of this process has a better claim to a transaction's nonce. */
+  /**
+   * Returns false if another urgent run of this process takes precedence for the transaction's
+   * nonce.
+   */
   private boolean maySend(TransactionRecord transaction) {
     return ticket.isEmpty()
         || !transaction.sender().hasNonces()
@@ -111,7 +117,10 @@ record Tracker(
     return clock.millis() - transaction.sentMillis() < age.toMillis();
   }
 
-  /** Refuses to continue a payment. Any other step is planned from the chain's state. */
+  /**
+   * Handles an earlier transaction whose outcome is not known. For a payment it fails, because
+   * going on could pay twice. Any other step can be planned again from the chain's state.
+   */
   void onUndecided(TransactionRecord found) throws IOException {
     if (found.kind() == Kind.PAYMENT) {
       String remedy =

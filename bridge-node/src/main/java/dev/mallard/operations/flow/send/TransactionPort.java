@@ -47,12 +47,17 @@ public interface TransactionPort<U> {
    */
   default void awaitPending() throws IOException {}
 
-  /** Returns what takes the place of signing and sending, if the account has no signer. */
+  /**
+   * Returns the port that exports unsigned transactions to a file, if the account has no signer.
+   */
   default Optional<ExportPort<U>> exporter() {
     return Optional.empty();
   }
 
-  /** Returns what finds the account's exported files on chain, even if this run has its signer. */
+  /**
+   * Returns the port that finds the account's exported transactions on chain, even if this run can
+   * sign for the account.
+   */
   default Optional<ExportPort<U>> exportedFiles() {
     return exporter();
   }
@@ -62,18 +67,22 @@ public interface TransactionPort<U> {
    *
    * @param earlier a transaction that may still execute. The result outbids it if that is possible,
    *     or else is that transaction if it makes the same calls, or else is an ordinary new one
-   * @param collisions how many results have had another record's id. After one, a detail changes at
-   *     random
+   * @param collisions how many earlier results have had the id of another record's transaction. If
+   *     there was one, a detail is changed at random to get a new id
    */
   SignedTransaction sign(U unsigned, Optional<TransactionRecord> earlier, int collisions)
       throws IOException;
 
-  /** Returns the lowest slot in which a transaction can still execute. */
+  /**
+   * Returns the lowest {@linkplain SignedTransaction#slot slot} with which a transaction can still
+   * execute. A slot is a nonce or, on a chain without nonces, the last valid round.
+   */
   long firstOpenSlot() throws IOException;
 
   /**
-   * Returns the slot that follows the account's pooled transactions, whichever program sent them.
-   * It exceeds {@link #firstOpenSlot} only if a new transaction would wait behind them.
+   * Returns the slot, usually a nonce, that follows the account's transactions in the node's pool,
+   * whichever program sent them. It exceeds {@link #firstOpenSlot} only if a new transaction would
+   * wait behind them.
    */
   default long firstFreeSlot() throws IOException {
     return firstOpenSlot();
@@ -94,8 +103,9 @@ public interface TransactionPort<U> {
   TransactionRecord send(TransactionRecord transaction, Recorder replacements) throws IOException;
 
   /**
-   * Returns the transaction with its current status on chain. Sends nothing. An equal transaction
-   * that has finally used the nonce of a labelled one is returned as its newest version.
+   * Returns the transaction with its current status on chain. Sends nothing. If the transaction has
+   * a label, and an equal one with another id has finally used its nonce, that one is returned as
+   * its newest version.
    */
   TransactionRecord lookUp(TransactionRecord transaction) throws IOException;
 

@@ -33,19 +33,26 @@ public record TransactionRecord(
 
   /** Determines how a later run may resend a transaction. */
   public enum Kind {
-    /** It may be sent again, and its fees may rise. */
+    /** Any later run may send the transaction again, and raise its fees. */
     PLAIN,
     /**
-     * Its step has permanent effects or guards, so only that step may send it, after its checks.
+     * The step has permanent effects or belongs to a guarded plan. Only that step may send the
+     * transaction again, after repeating its checks.
      */
     GUARDED,
-    /** Like {@link #PLAIN}, and no other record may count one of its ids. */
+    /**
+     * Like {@link #PLAIN}, for a payment. No other record may count one of its transaction ids as
+     * its own payment.
+     */
     PAYMENT
   }
 
   /** The fate of a transaction. */
   public enum Status {
-    /** It is about to be sent for the first time. In a stored record, it may have been. */
+    /**
+     * The transaction is about to be sent for the first time. If this status is read from disk, it
+     * may have been sent already.
+     */
     SIGNED("is unconfirmed"),
     /** The node's pool holds it. */
     POOLED("is pending"),
@@ -53,22 +60,35 @@ public record TransactionRecord(
     MISSING("is unconfirmed, and may still execute"),
     /** It has taken effect. */
     EXECUTED("has executed"),
-    /** It is a payment without effect so far, which a reorg could still execute. */
+    /**
+     * The transaction is a payment that has reverted in a block that is not final, so a reorg could
+     * still execute it.
+     */
     REVERTING("has reverted in a block that is not final"),
-    /** It can no longer execute. It has no label, so the chain's state shows whether it has. */
+    /**
+     * The transaction can no longer execute. Whether it did is not looked up, because it has no
+     * label: the chain's state shows whether its step is done.
+     */
     LAPSED("is no longer pending"),
     /** It is in a block, without effect. */
     REVERTED("has reverted"),
     /** It was refused, it has expired, or another transaction has its nonce. */
     DROPPED("was not executed"),
-    /** The node lags or has pruned the blocks that would tell. */
+    /**
+     * It is unknown whether the transaction has executed, because the node lags or has pruned the
+     * blocks that would tell.
+     */
     UNKNOWN("may have executed: the chain node lacks the final blocks that would tell"),
     /**
-     * The node lacks an earlier nonce. It lags, or a pool may keep this until the gap is filled.
+     * The node lacks a transaction of the account with an earlier nonce. Either the node lags, or a
+     * pool may keep this transaction until that gap is filled.
      */
     BEHIND_GAP(
         "may have executed, or may still execute: the chain node lacks an earlier nonce of the account"),
-    /** The chain has other final blocks than the one for which it was signed. */
+    /**
+     * The chain's final blocks differ from those of the chain for which the transaction was signed,
+     * as after a reset.
+     */
     OTHER_CHAIN("belongs to another chain with this ID, or the chain was reset");
 
     private final String text;
@@ -82,7 +102,10 @@ public record TransactionRecord(
       return this == SIGNED || this == POOLED || this == MISSING;
     }
 
-    /** Returns whether it describes only the node that was asked. Another node may know more. */
+    /**
+     * Returns whether this status only reflects the limits of the node that was asked. Another node
+     * may know more.
+     */
     boolean isUndecided() {
       return this == UNKNOWN || this == BEHIND_GAP || this == OTHER_CHAIN;
     }
@@ -132,7 +155,10 @@ public record TransactionRecord(
         replaced.ids().getLast());
   }
 
-  /** Returns whether it must happen once, and may have happened or may still. */
+  /**
+   * Returns whether a repeated command must take this transaction into account: its step must
+   * happen only once, and it may have executed or may still.
+   */
   boolean counts() {
     return !label.isEmpty() && !status.isVoid() && status != Status.OTHER_CHAIN;
   }

@@ -15,7 +15,8 @@ import java.util.function.Predicate;
 /**
  * Chooses the nonces of an urgent command. Each of its transactions takes the account's lowest
  * unmined nonce, so that no pending transaction can delay it, whichever program has sent that. Only
- * the runs of one {@link UrgentQueue} follow one another.
+ * the runs of one {@link UrgentQueue} take consecutive nonces instead of replacing each other's
+ * transactions.
  */
 public final class UrgentNonces {
   /** The time that pending transactions get to be mined: about two of Ethereum's blocks. */
@@ -25,7 +26,10 @@ public final class UrgentNonces {
   private final Blockers blockers;
   private final UrgentQueue.Ticket ticket;
 
-  /** For each account, the nonce below which all pending transactions have had their time. */
+  /**
+   * For each account, the nonce below which all pending transactions have been given {@link #GRACE}
+   * to be mined, and may be replaced at once.
+   */
   private final Map<Sender, Long> overdue = new HashMap<>();
 
   private boolean skipsGrace;
@@ -39,7 +43,10 @@ public final class UrgentNonces {
     this.ticket = ticket;
   }
 
-  /** Makes the next transaction replace a pending one at once, because that can be sent again. */
+  /**
+   * Makes the next transaction replace a pending one without waiting for a block. The caller knows
+   * that the pending one can be sent again later.
+   */
   void skipGrace() {
     skipsGrace = true;
   }
@@ -83,8 +90,8 @@ public final class UrgentNonces {
   }
 
   /**
-   * Returns whether the run should stop waiting for its transaction and choose again, because a run
-   * that it has followed has left its nonce unused.
+   * Returns whether the run should stop waiting for its transaction, and choose another nonce. That
+   * is so if a run with a lower nonce has ended without using it, which leaves a gap.
    */
   public boolean mustChooseAgain(TransactionPort<?> port) {
     try {

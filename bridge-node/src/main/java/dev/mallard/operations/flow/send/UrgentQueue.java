@@ -11,10 +11,14 @@ import java.util.stream.Stream;
 /**
  * Divides one account's nonces among the urgent runs of a process, which would otherwise outbid or
  * wait for one another. They take consecutive nonces, so that one block can include them all. A run
- * with priority never waits for one without, and takes its nonce instead. Thread-safe.
+ * with priority never waits for a run without priority, and takes that run's nonce instead.
+ * Thread-safe.
  */
 public final class UrgentQueue {
-  /** How long a run waits for another to sign and broadcast, so that it can follow it. */
+  /**
+   * How long a run waits for another run to sign and broadcast, so that it can then take the next
+   * nonce.
+   */
   static final Duration HANDOVER = Duration.ofSeconds(2);
 
   private final InstantSource clock;
@@ -22,7 +26,10 @@ public final class UrgentQueue {
   /** The runs in progress, and each request's last failed run that has sent a transaction. */
   private final List<Ticket> tickets = new ArrayList<>();
 
-  /** Orders the choices and broadcasts. */
+  /**
+   * A counter that numbers the runs' choices of nonces and their broadcasts, so that their order is
+   * known.
+   */
   private long events;
 
   public UrgentQueue(InstantSource clock) {
@@ -48,7 +55,10 @@ public final class UrgentQueue {
     private long nonce = -1;
     private long chosenEvent;
 
-    /** The first broadcast with that nonce; zero before it. */
+    /**
+     * The value of {@link #events} at this run's first broadcast with its nonce; zero before that
+     * broadcast.
+     */
     private long sentEvent;
 
     private Instant changedAt = clock.instant();
@@ -65,7 +75,8 @@ public final class UrgentQueue {
     }
 
     /**
-     * Claims the lowest unmined nonce that no other run keeps; empty if this run must wait.
+     * Takes the lowest unmined nonce that this run need not leave to another run. Returns empty if
+     * this run must wait.
      *
      * @param overdue the nonce below which other programs' transactions may be replaced
      * @param mustChoose whether the run has waited long enough
@@ -91,9 +102,13 @@ public final class UrgentQueue {
           .anyMatch(other -> isPooled(other, backlog) || (mustChoose && isOutrankedBy(other)));
     }
 
-    /** A gap would block this run, so it follows only a transaction that its endpoint has got. */
+    /**
+     * Returns whether another run's transaction has reached this run's endpoint. Only then may this
+     * run take a later nonce, because a gap in the nonces would block it.
+     */
     private boolean isPooled(Ticket other, Backlog backlog) {
-      // An endpoint can hide its pool, or have several backends.
+      // An endpoint can hide its pool, or have several backends. A transaction that was sent
+      // through the same endpoint a while ago therefore counts as pooled, even if it is not shown.
       boolean isHidden = other.isActive && other.endpoint == endpoint && other.isOlder(HANDOVER);
       return other.sentEvent > 0 && (other.nonce < backlog.end() || isHidden);
     }
@@ -110,7 +125,8 @@ public final class UrgentQueue {
       if (isPriorityComing || isBeingSent) {
         return true;
       }
-      // An attempt through another endpoint may be about to succeed.
+      // Another attempt at the same action, through another endpoint, may have this nonce and be
+      // about to succeed.
       boolean isOwn =
           tickets.stream()
               .anyMatch(other ->
@@ -124,7 +140,9 @@ public final class UrgentQueue {
     }
 
     /**
-     * Returns whether a run's transaction may stay ahead. A failed run no longer raises its fees.
+     * Returns whether another run's transaction may keep its nonce, ahead of this run's. A failed
+     * run no longer raises its fees, so its transaction may stay only briefly, and only if it has
+     * priority over this run.
      */
     private boolean yieldsTo(Ticket other) {
       return other.isActive
@@ -152,8 +170,8 @@ public final class UrgentQueue {
     }
 
     /**
-     * Returns whether the run may broadcast with a nonce. It may not if a run with priority has
-     * claimed that, or another has broadcast with it since this run's choice.
+     * Returns whether this run may broadcast with a nonce. It may not if a run with priority has
+     * chosen that nonce, or another run has broadcast with it since this run's choice.
      */
     boolean maySend(long slot) {
       synchronized (UrgentQueue.this) {

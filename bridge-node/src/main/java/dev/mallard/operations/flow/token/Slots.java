@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How many more transfers from one chain another can delay. It rejects further ones, which are
- * refunded.
+ * How many more transfers from one chain can wait as delayed payouts on another chain. The
+ * destination rejects any further transfer that would have to wait, which is then refunded.
  */
 public record Slots(RsmId from, RsmId to, long free) {
   /** Returns the directions between a catalog's chains that have such a bound. */

@@ -46,7 +46,10 @@ public final class TokenCatalog {
           .reduce(reported, TokenMetadata::or);
     }
 
-    /** A wrapped token's symbol counts only if it is the original's, cut for that chain. */
+    /**
+     * Returns whether the token has this symbol. A wrapped token's symbol counts only if it is the
+     * original's symbol, shortened to the length that its chain allows.
+     */
     private boolean hasSymbol(String symbol) {
       return metadata().symbol().equalsIgnoreCase(symbol)
           || wrapped.stream()

@@ -166,7 +166,10 @@ public final class FeeStatement {
     return Report.of(List.of(), new Document(isComplete, key, accounts, notes, errors), isComplete);
   }
 
-  /** Lists the chains as whose validator the key may have earned fees from a chain's Outbox. */
+  /**
+   * Returns the chains that the key may have validated to earn fees from a chain's Outbox: its own
+   * chain if that is known, and otherwise all connected chains.
+   */
   public List<RsmId> earners(Deployment chain) throws IOException {
     if (own.isPresent()) {
       return List.of(own.get());

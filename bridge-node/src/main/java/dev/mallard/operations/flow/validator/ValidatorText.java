@@ -33,7 +33,10 @@ public final class ValidatorText {
     this.isInWei = StakeLimitsText.isInWei(outlook);
   }
 
-  /** Returns a warning for each known weakness of the contracts' version, and for omissions. */
+  /**
+   * Returns a warning for each known weakness of the contracts' version, and one if some bonds were
+   * left out because there were too many to read.
+   */
   List<String> warnings(ChainDescriptor chain) {
     String prefix =
         "Warning: " + chain.label() + " has contracts version " + outlook.traits().version() + ": ";
@@ -164,7 +167,10 @@ public final class ValidatorText {
         + (member.hasRecentHeartbeat() || outlook.epoch() == 0 ? "" : ", once its node runs");
   }
 
-  /** The registry keeps such a key listed, and records any stake below its minimum as zero. */
+  /**
+   * Returns whether a validator's stake in the staking module has fallen below the minimum. The
+   * registry keeps such a key among the candidates, and records its stake as zero.
+   */
   private boolean hasLostStake(Member member) {
     return outlook.hasStakingModule() && member.isListed() && member.bonded().signum() == 0;
   }
