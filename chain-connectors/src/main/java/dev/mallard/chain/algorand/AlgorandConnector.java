@@ -69,11 +69,15 @@ import java.util.stream.Stream;
 
 /**
  * Connects an Algorand network through algod's REST API. Every block is final. The Inbox accepts
- * entries before it executes them ([AVM-3]), so this connector also settles pending entries, from
- * the first call of {@link #onHeadHint} on. See docs/integrate/CONNECTORS.md.
+ * entries before it executes them ([AVM-3]), so this connector also settles the accepted entries:
+ * it executes each, or gives it up as failed. That work starts with the first call of {@link
+ * #onHeadHint}. See docs/integrate/CONNECTORS.md.
  */
 public final class AlgorandConnector implements ChainConnector {
-  /** The cap on the end of a trusting period, which prevents an overflow in milliseconds. */
+  /**
+   * The latest end of a validator set's trusting period that is reported, in Unix seconds. The cap
+   * keeps a conversion to milliseconds from overflowing.
+   */
   private static final long END_SECONDS_MAX = Long.MAX_VALUE / 2_000;
 
   /** {@link Funds} counts in units of 10^-18, and a microALGO is 10^-6. */
@@ -100,7 +104,7 @@ public final class AlgorandConnector implements ChainConnector {
   private volatile StoredEntries stored = (_, _) -> List.of();
 
   /**
-   * Creates a connector that trusts each algod, without sending any request.
+   * Creates a connector that accepts the response of any single algod, without sending any request.
    *
    * @param key the bridge key, whose account pays for this node's transactions
    * @param poll the interval between requests while algod sends no new-head notification
@@ -260,7 +264,8 @@ public final class AlgorandConnector implements ChainConnector {
 
   @Override
   public Optional<ChainHistory> history() {
-    // Only the message index reads history, so one archival algod is enough.
+    // Only the message index reads history, and no signature depends on it. So this pool needs no
+    // quorum, and one archival algod is enough.
     AlgodPool own = new AlgodPool(rsm(), options.genesisHash(), options.algods(), clock);
     return Optional.of(
         new PastBlocks(new BlockReader(own, state.apps()), options.deploymentRound()));
@@ -289,7 +294,10 @@ public final class AlgorandConnector implements ChainConnector {
         Instant.ofEpochSecond(end < 0 ? END_SECONDS_MAX : Math.min(end, END_SECONDS_MAX)));
   }
 
-  /** Returns the number of replacements. This Inbox cannot be rewound. */
+  /**
+   * Returns how often the administrator has replaced the remote validator set. The other values are
+   * zero, because Algorand's Inbox cannot be rewound to an earlier entry.
+   */
   @Override
   public InboxRecovery recovery(StreamId incoming, BlockRef at) throws ChainUnavailableException {
     return new InboxRecovery(rounds.at(incoming.source(), at).source().replacements(), 0, 0);
@@ -309,17 +317,25 @@ public final class AlgorandConnector implements ChainConnector {
     return new AlgorandSubmitter(state, blocks, sender, settler, incoming.source(), clock);
   }
 
-  /** Settles all that is due at the newest block, however long that takes. */
+  /**
+   * Executes or gives up all accepted entries that are due at the newest block, with no time limit.
+   */
   void settle() throws ChainUnavailableException {
     settle(Duration.ofNanos(Long.MAX_VALUE));
   }
 
-  /** Makes one pass with a time budget for each stream, as the settler's thread does. */
+  /**
+   * Tries the accepted entries that are due, within a time budget for each stream. The thread
+   * {@code settler} does the same after each block.
+   */
   void settle(Duration budget) throws ChainUnavailableException {
     settlers.settle(blocks.latest(), budget);
   }
 
-  /** Handles the block after a round on the calling thread, as the connector's threads do. */
+  /**
+   * Waits for the block after the given round, and then tries the accepted entries that are due. It
+   * does on the calling thread what the connector's own threads do in a running node.
+   */
   void onBlockAfter(long round) {
     long _ = watcher.roundAfter(round);
     blocks.known().ifPresent(head -> settlers.settle(head, Duration.ofNanos(Long.MAX_VALUE)));

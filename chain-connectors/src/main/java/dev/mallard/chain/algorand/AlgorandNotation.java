@@ -14,7 +14,10 @@ import org.apache.tuweni.bytes.Bytes32;
 
 /** Writes applications as decimal ids, and accounts and hashes in base32. */
 public final class AlgorandNotation implements Notation {
-  /** An account's 20-byte form is a hash that cannot be reversed, so it is written in hex. */
+  /**
+   * Writes an application's address as its decimal id. An account's 20-byte address is written in
+   * hex, because it is a hash from which the Algorand address cannot be recovered.
+   */
   @Override
   public String address(BridgeAddress address) {
     OptionalLong id = ShortAddresses.applicationId(address);

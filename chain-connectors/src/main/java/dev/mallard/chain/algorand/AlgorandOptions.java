@@ -43,7 +43,10 @@ public record AlgorandOptions(
         + "]";
   }
 
-  /** Returns the token for an algod whose URL has none. Later algods may have other operators. */
+  /**
+   * Returns the API token to use if an algod's URL contains none. Only the first algod gets the
+   * configured token, because the others may belong to other operators.
+   */
   public String tokenOf(URI url) {
     return url.equals(algodUrls.getFirst()) ? token : "";
   }

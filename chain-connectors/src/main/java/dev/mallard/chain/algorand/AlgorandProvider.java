@@ -58,7 +58,10 @@ public final class AlgorandProvider implements ConnectorProvider {
         URLS, TOKEN_FILE, GENESIS_HASH, OUTBOX, INBOX, REGISTRY, DEPLOYMENT, QuorumSetting.KEY);
   }
 
-  /** An operator may write the token itself in place of its file. */
+  /**
+   * Counts the token file's path as secret too, because an operator may write the API token itself
+   * there by accident.
+   */
   @Override
   public Set<String> secretKeys() {
     return Set.of(URLS, TOKEN_FILE);

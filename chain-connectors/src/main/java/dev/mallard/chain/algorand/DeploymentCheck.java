@@ -24,7 +24,10 @@ import org.apache.tuweni.bytes.Bytes32;
 record DeploymentCheck(AlgorandOptions options) {
   static final String HISTORY = "algod history";
 
-  /** Returns the settings that the applications contradict. */
+  /**
+   * Returns the configured settings that contradict the deployed Outbox or the chain's newest
+   * round.
+   */
   List<Mistake> mistakes(Algod algod, RsmId chain) throws AlgodException {
     Optional<Application> outbox =
         application(algod, options.outbox())
@@ -54,7 +57,10 @@ record DeploymentCheck(AlgorandOptions options) {
     return List.copyOf(mistakes);
   }
 
-  /** Returns one check for each algod, and then one of the blocks that the working ones keep. */
+  /**
+   * Returns a health check for each algod, followed by a check of whether the working algods keep
+   * enough old blocks.
+   */
   List<HealthCheck> liveChecks(int quorum) {
     List<HealthCheck> checks = new ArrayList<>();
     List<BlockHistory> histories = new ArrayList<>();
@@ -72,7 +78,8 @@ record DeploymentCheck(AlgorandOptions options) {
         }
       }
     }
-    // The connector asks every algod for an old block, and needs it from a quorum of them.
+    // The connector needs an old block from a quorum of the algods. So with a quorum of n, the n-th
+    // longest history is the one that counts.
     histories.stream()
         .sorted(Comparator.comparingLong(BlockHistory::kept).reversed())
         .skip(quorum - 1L)

@@ -84,7 +84,8 @@ public final class AbiMethod {
   public List<Transaction> payAndCall(
       Signer sender, long applicationId, long microAlgos, Object... values) {
     List<Bytes> arguments = encode(values);
-    // The note keeps equal payments for different calls of one group from having the same id.
+    // A group may pay the same amount for several calls. The note differs between those payments,
+    // so that they do not have the same transaction id.
     Bytes note = Sha512t256.hash("", Bytes.concatenate(arguments)).slice(0, Long.BYTES);
     return List.of(
         Transaction.pay(sender, Address.ofApplication(applicationId), microAlgos).withNote(note),

@@ -18,7 +18,10 @@ record AbiScalar(String name) implements AbiType {
       Pattern.compile(
           "uint(8|16|32|64|96|128|256|512)|bool|address|string|byte\\[([1-9][0-9]{0,3})?]");
 
-  /** The encoding of true. Further booleans of a tuple take the lower bits. */
+  /**
+   * The byte that encodes true. Consecutive booleans in a tuple share a byte, in which the later
+   * ones take the lower bits.
+   */
   static final int TRUE = 0x80;
 
   AbiScalar {

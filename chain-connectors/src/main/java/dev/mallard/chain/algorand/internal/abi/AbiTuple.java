@@ -55,8 +55,8 @@ public final class AbiTuple implements AbiType {
   }
 
   /**
-   * Decodes a struct of this static type, or an older form that lacks the last bytes. The fields in
-   * those bytes are then zero.
+   * Decodes a fixed-size struct, also in the shorter layout of an older release, which lacks the
+   * last {@code addedBytes} bytes. The missing fields are then zero.
    *
    * @throws IllegalArgumentException if the bytes have neither length
    */
@@ -120,7 +120,10 @@ public final class AbiTuple implements AbiType {
         .sum();
   }
 
-  /** Returns a field's place in its byte. Up to eight consecutive booleans share one. */
+  /**
+   * Returns a field's bit position in its byte, which is 0 except for booleans. Up to eight
+   * consecutive booleans share a byte.
+   */
   private int bitOf(int field) {
     int first = field;
     while (first > 0 && types.get(first).isBool() && types.get(first - 1).isBool()) {

@@ -28,18 +28,25 @@ public final class Algod {
   /** The usual time allowed for a request. */
   public static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-  /** How long algod holds a request for a block that does not come. */
+  /** How long algod keeps a long poll open if no new block arrives. */
   private static final Duration BLOCK_WAIT = Duration.ofSeconds(60);
 
-  /** Ten times the protocol's minimum fee, in microALGO. More would let algod drain a signer. */
+  /**
+   * The highest minimum fee that algod may report, in microALGO: ten times the protocol's. Without
+   * this cap, a dishonest algod could drain the signer's account through fees.
+   */
   private static final long MIN_FEE_MAX = 10_000;
 
   /**
-   * The pauses of these retries add up to 3.1 seconds, in which a lagging backend gains a round.
+   * How often a transaction's look-up is repeated, in case a load balancer chose an algod that
+   * lags. The pauses add up to 3.1 seconds, which is enough for that algod to gain a round.
    */
   private static final int LAG_RETRIES = 5;
 
-  /** A backend that has not reached a group's first round gets 25.5 seconds to catch up. */
+  /**
+   * How often a group is sent again if algod has not reached the group's first valid round. The
+   * pauses give a lagging algod 25.5 seconds to catch up.
+   */
   private static final int EARLY_RETRIES = 8;
 
   private static final Duration LAG_PAUSE_MIN = Duration.ofMillis(100);
@@ -63,7 +70,8 @@ public final class Algod {
 
   private Algod(AlgodHttp http, URI url, String token, Duration timeout, Duration throttledMax) {
     this.http = http;
-    // It has its own rate limit, because a gateway may refuse only this route.
+    // The long poll tracks rate limiting separately, because a gateway may refuse only its URL
+    // path.
     this.longPoll = new AlgodHttp(url, token, timeout.plus(BLOCK_WAIT), throttledMax);
     this.pinned = OptionalLong.empty();
   }
@@ -75,8 +83,8 @@ public final class Algod {
   }
 
   /**
-   * Returns a client that reads boxes and their names after the given round in place of the last
-   * one. Algod rejects such a read once the round is more than a few rounds old.
+   * Returns a client that reads boxes and box names as of the given round, instead of the newest
+   * round. Algod rejects such a read once the round is more than a few rounds old.
    */
   public Algod at(long round) {
     return new Algod(this, round);
@@ -102,7 +110,8 @@ public final class Algod {
       return longPoll.get(
           "/v2/status/wait-for-block-after/" + round, body -> NodeStatus.of(Json.parse(body)));
     } catch (AlgodException.Rejected e) {
-      // This algod does not support the protocol of the next round, but others do.
+      // This algod does not support the consensus protocol of the next round. Other algods may, so
+      // this one counts as unreachable.
       throw unreachable(String.valueOf(e.getMessage()));
     }
   }
@@ -150,7 +159,10 @@ public final class Algod {
         });
   }
 
-  /** Only a listing takes a round. A name sorts before all others that begin with it. */
+  /**
+   * Reads a box at a given round by listing the names with its name as prefix, because only algod's
+   * listing takes a round. If the box exists, its name sorts first.
+   */
   private Optional<Box> boxAt(long applicationId, Bytes name, long round) throws AlgodException {
     return json(
         ("/v2/applications/" + Long.toUnsignedString(applicationId) + "/boxes?include=values")
@@ -177,7 +189,10 @@ public final class Algod {
         Holding::of);
   }
 
-  /** Returns empty only for algod's own message, because a proxy's 404 proves no absence. */
+  /**
+   * Returns empty only if a 404 response carries algod's own message {@code absent}. A 404 from a
+   * proxy does not prove that the object is missing.
+   */
   private <T> Optional<T> jsonIfFound(String path, String absent, Function<Json, T> read)
       throws AlgodException {
     try {
@@ -342,8 +357,9 @@ public final class Algod {
     try {
       return pendingTransaction(group.ids().getFirst()).poolError().isEmpty();
     } catch (AlgodException.NotFound e) {
-      // Behind a load balancer, the look-up may have reached another algod than the group did.
-      // A group that lists a transaction twice gets the same refusal, and has failed.
+      // Behind a load balancer, the look-up may have reached another algod than the group did, so
+      // the refusal's text decides. But a group that lists a transaction twice is also refused as a
+      // repeat, and that group has failed.
       TransactionId first = group.ids().getFirst();
       return group.ids().lastIndexOf(first) == 0 && PoolRefusal.isRepeatOf(first, refusal);
     }
@@ -373,7 +389,7 @@ public final class Algod {
           return found;
         }
       } catch (AlgodException.NotFound unknown) {
-        // Another backend of a load balancer may know it.
+        // Another algod behind the same load balancer may know the transaction, so try again.
       }
       pause(retry);
     }
@@ -437,7 +453,10 @@ public final class Algod {
 
     /** The group's first valid round is ahead of this algod, which may be a lagging backend. */
     EARLY,
-    /** The pool also says this about a group that it, or a block, already holds. */
+    /**
+     * The refusal is of a kind that the pool also gives if the same group is already in the pool or
+     * in a block.
+     */
     MAYBE_REPEATED,
     FAILED;
 

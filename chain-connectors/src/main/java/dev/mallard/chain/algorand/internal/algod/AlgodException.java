@@ -39,7 +39,7 @@ public abstract sealed class AlgodException extends IOException {
     }
   }
 
-  /** Algod demands an API token, or another one. */
+  /** Algod refuses the request because the API token is missing or wrong. */
   public static final class Unauthorized extends AlgodException {
     Unauthorized(String message) {
       super(message);

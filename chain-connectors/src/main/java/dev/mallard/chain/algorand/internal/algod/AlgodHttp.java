@@ -30,7 +30,7 @@ final class AlgodHttp {
   private final HttpEndpoint endpoint;
   private final boolean isConfirming;
 
-  /** The round below which a response counts as stale. */
+  /** The newest round that a response has named. A response from an earlier round is stale. */
   private final AtomicLong newestRound = new AtomicLong();
 
   private interface Request {
@@ -38,9 +38,9 @@ final class AlgodHttp {
   }
 
   /**
-   * Creates a client for a command, which has no other algod and no later poll. It repeats a read
-   * once after an error that algod reports, a malformed response, or a JSON response from an
-   * earlier round than it has seen.
+   * Creates a client for a command, which unlike a node cannot fail over or wait for the next poll.
+   * The client therefore repeats a read once after an error that algod reports, a malformed
+   * response, or a JSON response from an earlier round than it has seen.
    */
   AlgodHttp(URI url, String defaultToken, Duration timeout) {
     this(url, defaultToken, timeout, Throttle.COMMAND_WAIT_MAX, /* isConfirming= */ true);
@@ -114,12 +114,13 @@ final class AlgodHttp {
           throw absence;
         }
       } catch (AlgodException.Unreachable failure) {
-        // Without a reason, the request has timed out or has not reached algod.
+        // A failure without algod's text means that the request timed out or never reached algod.
+        // Neither that nor a spent quota is worth a second request.
         if (failure.reason().isEmpty() || failure.mayBeOverQuota()) {
           throw failure;
         }
       } catch (AlgodException.Malformed _) {
-        // The response was cut off or stale, so the second one counts.
+        // The response was cut off or stale, so the request is repeated below.
       }
     }
     return exchange(request, ofAnyRound);
@@ -133,7 +134,10 @@ final class AlgodHttp {
     return response;
   }
 
-  /** Takes a response's round as the newest, so that one false round causes only one repeat. */
+  /**
+   * Records the response's round as the newest, even if it is lower. Otherwise one response with a
+   * falsely high round would make all later responses look stale.
+   */
   private Json takeAsCurrent(Json response) {
     roundOf(response).ifPresent(newestRound::set);
     return response;

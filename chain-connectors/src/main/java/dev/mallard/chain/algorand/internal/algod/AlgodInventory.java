@@ -6,7 +6,10 @@ import java.time.Duration;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** Asks an algod what it is and what it holds. Only commands need these requests. */
+/**
+ * Reads an algod's version, the range of blocks that it stores, and the applications that an
+ * account has created. Only commands need these requests.
+ */
 public final class AlgodInventory {
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
 

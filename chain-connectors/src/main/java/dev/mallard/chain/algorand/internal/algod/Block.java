@@ -68,7 +68,10 @@ public record Block(
         entries);
   }
 
-  /** A block stores transactions without the genesis hash and id, which their ids cover. */
+  /**
+   * Computes a transaction's id. A block stores transactions without the genesis hash and genesis
+   * id, so they are restored from the header before hashing.
+   */
   private static TransactionId id(MsgpackMap entry, MsgpackMap header) {
     return TransactionId.of(
         entry
@@ -78,7 +81,10 @@ public record Block(
             .with("gen", entry.get("hgi").bool() ? header.get("gen").text() : ""));
   }
 
-  /** A node without a right sibling is paired with zeros. */
+  /**
+   * Computes the Merkle root of a level of hashes. A hash without a right sibling is paired with
+   * zeros.
+   */
   private static Bytes32 merkleRoot(List<Bytes32> level) {
     if (level.size() <= 1) {
       return level.isEmpty() ? Bytes32.ZERO : level.getFirst();

@@ -2,14 +2,20 @@ package dev.mallard.chain.algorand.internal.algod;
 
 import java.util.Optional;
 
-/** The rounds whose blocks an algod has. Algod does not report its settings, so this stands in. */
+/**
+ * The range of rounds whose blocks an algod stores. Algod does not report its pruning settings, so
+ * they are inferred from this range.
+ */
 public record BlockHistory(long oldest, long last) {
-  /** A month of rounds of 2.8 s, which covers the default trusting period. */
+  /**
+   * The number of blocks that an algod should keep: a month of rounds of 2.8 s, which covers the
+   * default trusting period of a validator set.
+   */
   private static final long ROUNDS_ENOUGH = 1_000_000;
 
   /**
-   * An algod with default settings has pruned by this round, even if it stores catchpoints, for
-   * which it keeps 20,000 blocks.
+   * The round by which an algod with default settings has begun to prune. That holds even if it
+   * stores catchpoints (state snapshots), for which it keeps 20,000 blocks.
    */
   private static final long PRUNED_BY_ROUND = 25_000;
 
@@ -26,7 +32,10 @@ public record BlockHistory(long oldest, long last) {
     return last - oldest + 1;
   }
 
-  /** Returns whether algod has pruned, and keeps no more blocks than a default setting explains. */
+  /**
+   * Returns whether algod has pruned blocks, and keeps so few that it appears to run with default
+   * settings.
+   */
   public boolean isTooShort() {
     return oldest > 1 && kept() < PRUNED_BY_ROUND;
   }

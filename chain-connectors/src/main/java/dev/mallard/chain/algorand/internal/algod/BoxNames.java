@@ -10,7 +10,7 @@ import org.apache.tuweni.bytes.Bytes;
  * @param hasMore whether further names follow; algod may end a page before the requested limit
  */
 public record BoxNames(long round, List<Bytes> names, boolean hasMore) {
-  /** The most names of one page. */
+  /** The maximum number of names in one page of a listing. */
   public static final int LIMIT_MAX = 10_000;
 
   public BoxNames {

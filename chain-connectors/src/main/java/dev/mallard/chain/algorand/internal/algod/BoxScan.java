@@ -11,7 +11,7 @@ import org.apache.tuweni.bytes.Bytes;
 
 /** Reads many boxes as they were after one round. Algod keeps that state for only a few rounds. */
 public final class BoxScan {
-  /** The most boxes of one scan. */
+  /** The maximum number of boxes that one scan reads. */
   public static final int BOXES_MAX = 500_000;
 
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
@@ -52,7 +52,8 @@ public final class BoxScan {
                 Json json = Json.parse(body);
                 BoxNames names =
                     BoxNames.of(json, prefix, after, BoxNames.LIMIT_MAX).requireRound(round);
-                // A page that fails halfway is requested again, so it must add nothing.
+                // A page whose decoding fails halfway is requested again, so its boxes are added to
+                // the result only once all are decoded.
                 List<T> decoded = new ArrayList<>();
                 for (Json box : json.objects("boxes")) {
                   decoded.add(decode.apply(box.bytes("name").slice(prefix.size()), valueOf(box)));
@@ -69,7 +70,10 @@ public final class BoxScan {
         "application " + application + " has more than " + BOXES_MAX + " boxes to read");
   }
 
-  /** Adds algod's name to a refusal, which otherwise has only algod's words. */
+  /**
+   * Requests a page of boxes. If algod rejects the request, this adds algod's URL to the error
+   * message.
+   */
   private BoxNames get(String path, Function<byte[], BoxNames> decode) throws AlgodException {
     try {
       return http.get(path, decode);

@@ -39,12 +39,15 @@ public record ExecutedTransaction(
     return type.equals("appl");
   }
 
-  /** Returns this transaction and all below it, in the order in which they started. */
+  /**
+   * Returns this transaction and its inner transactions at all depths, in the order in which they
+   * started.
+   */
   public Stream<ExecutedTransaction> tree() {
     return Stream.concat(Stream.of(this), inner.stream().flatMap(ExecutedTransaction::tree));
   }
 
-  /** Reads the form that blocks use. */
+  /** Decodes a transaction as a block encodes it. */
   static ExecutedTransaction ofBlockEntry(MsgpackMap entry, TransactionCount count) {
     count.add();
     MsgpackMap effects = entry.get("dt").map();
@@ -56,7 +59,10 @@ public record ExecutedTransaction(
         effects.get("itx").list(each -> ofBlockEntry(each.map(), count)));
   }
 
-  /** Reads the form that pending and simulated transactions use. */
+  /**
+   * Decodes a transaction as algod returns it from a simulation or from a look-up of a pending
+   * transaction.
+   */
   static ExecutedTransaction ofResult(MsgpackMap result, TransactionCount count) {
     count.add();
     return of(

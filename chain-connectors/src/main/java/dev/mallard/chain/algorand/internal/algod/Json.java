@@ -55,7 +55,10 @@ record Json(JsonNode node) {
     return value.bigIntegerValue().longValue();
   }
 
-  /** Returns a round or an amount of microALGO, which callers compare as a signed number. */
+  /**
+   * Returns a number such as a round or an amount of microALGO. It must be below 2^63, because
+   * callers compare it as a signed {@code long}.
+   */
   long uint63(String field) {
     long value = uint64(field);
     if (value < 0) {

@@ -13,7 +13,7 @@ import java.util.Optional;
 public record MissingUpgrade(String version, long round) {
   public static final String REMEDY = "install a release of algod that supports it";
 
-  /** Returns a sentence whose subject, "it", is the algod. */
+  /** Describes the problem in a sentence that begins with "it", meaning the algod. */
   public String detail() {
     return "it does not support the consensus upgrade to "
         + version

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How far an algod has come.
+ * An algod's newest round and its sync status.
  *
  * @param consensusVersion the name of the protocol of the last round, which is a URL
  */

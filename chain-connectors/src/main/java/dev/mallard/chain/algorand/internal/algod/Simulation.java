@@ -19,7 +19,8 @@ import org.apache.tuweni.bytes.Bytes;
  *
  * @param round the round whose state was used
  * @param budgetAdded the applications' opcode budget, without any extra budget of the simulation
- * @param undeclared the references that the group lacks; each element must go into one transaction
+ * @param undeclared the boxes, accounts, assets and applications that the group used without
+ *     declaring them; the references of one element must be declared in the same transaction
  */
 public record Simulation(
     long round,
@@ -34,7 +35,10 @@ public record Simulation(
 
   private static final int REFERENCES_MAX = Group.SIZE_MAX * References.COUNT_MAX;
 
-  /** A full group can name fewer pairs of an account with an asset or an application than this. */
+  /**
+   * The limit on each list of undeclared references in a response. Even a full group can name fewer
+   * pairs of an account with an asset or an application.
+   */
   private static final int UNDECLARED_MAX = 1_000;
 
   /** Which limits a simulation applies. Signatures made with keys are never needed. */
@@ -100,8 +104,9 @@ public record Simulation(
   }
 
   /**
-   * Algod's own figure is unusable: it counts one call for each inner group, even for a payment,
-   * and includes the extra budget once more for each.
+   * Computes the opcode budget that the application calls add. Algod's own figure is unusable: for
+   * each inner group, even a payment, it counts one call's budget, and the simulation's extra
+   * budget once more.
    */
   private static long budgetAdded(List<ExecutedTransaction> transactions) {
     return Group.BUDGET_PER_CALL
@@ -111,7 +116,11 @@ public record Simulation(
             .count();
   }
 
-  /** Lists pairs first, because they are the hardest to place. Algod's own order is random. */
+  /**
+   * Decodes the references that the group used without declaring them, in a fixed order, because
+   * algod's is random. Pairs of an account with an asset or application come first, because both
+   * must fit into one transaction.
+   */
   private static List<References> undeclared(MsgpackMap unnamed) {
     long extraBoxes = unnamed.get("extra-box-refs").uint64();
     if (extraBoxes < 0 || extraBoxes > REFERENCES_MAX) {

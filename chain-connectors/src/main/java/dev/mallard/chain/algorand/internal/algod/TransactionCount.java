@@ -1,11 +1,14 @@
 package dev.mallard.chain.algorand.internal.algod;
 
 /**
- * Limits the transactions that one response decodes to. An empty one takes a single byte, so the
- * limit on a response's size does not bound their memory.
+ * Limits the number of transactions that are decoded from one response. An empty transaction is
+ * encoded in a single byte, so the limit on a response's size does not bound their memory.
  */
 final class TransactionCount {
-  /** A block of 5 MiB holds fewer, inner ones included, because each names its sender. */
+  /**
+   * The maximum number of transactions, including inner ones. A full block of 5 MiB holds fewer,
+   * because each transaction contains its sender's address.
+   */
   private static final int MAX = 200_000;
 
   private int count;

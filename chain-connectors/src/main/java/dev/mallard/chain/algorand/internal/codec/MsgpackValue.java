@@ -25,10 +25,16 @@ import org.msgpack.core.MessageUnpacker;
 public final class MsgpackValue {
   private static final MsgpackValue NIL = new MsgpackValue(new byte[] {MessagePack.Code.NIL});
 
-  /** A block needs three levels for each of at most nine levels of transactions. */
+  /**
+   * The maximum nesting of msgpack values. In a block, transactions nest up to nine deep, and each
+   * takes three levels of msgpack.
+   */
   private static final int DEPTH_MAX = 64;
 
-  /** A full block of 5 MiB holds fewer transactions than this. */
+  /**
+   * The maximum number of elements in an array or map. A full block of 5 MiB holds fewer
+   * transactions than this.
+   */
   private static final int ELEMENTS_MAX = 200_000;
 
   private static final int FIELDS_MAX = 256;

@@ -15,9 +15,15 @@ import java.util.function.LongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The three applications that carry a deployment's messages. Its Outbox names the TokenBridge. */
+/**
+ * The Outbox, Inbox and StakeRegistry applications of a deployment. The id of the fourth
+ * application, the TokenBridge, is read from the Outbox.
+ */
 public record BridgeApps(OutboxClient outbox, InboxClient inbox, RegistryClient registry) {
-  /** Algod appends one such text for each failed call, beginning with the innermost. */
+  /**
+   * Matches the application and program counter in algod's error message. Algod appends one such
+   * text for each failed call, beginning with the innermost.
+   */
   private static final Pattern FAILED_AT =
       Pattern.compile("Details: app=([0-9]{1,18}), pc=([0-9]{1,5})");
 
@@ -36,14 +42,17 @@ public record BridgeApps(OutboxClient outbox, InboxClient inbox, RegistryClient 
   }
 
   /**
-   * Returns a text such as "Inbox: the stream is paused", or algod's reason if no check of the
-   * bridge failed.
+   * Translates algod's error message into a text such as "Inbox: the stream is paused". Returns the
+   * message unchanged unless an assertion in a bridge application failed.
    */
   public String explain(Algod algod, String reason) throws AlgodException {
     return isCheck(reason) ? explain(reason, programs(algod.application(outbox.id()))) : reason;
   }
 
-  /** Explains a failure in any application whose program the function knows by its id. */
+  /**
+   * Translates algod's error message into the text of the failed assertion, if {@code programs}
+   * returns a program for the failing application's id.
+   */
   public static String explain(String reason, LongFunction<Optional<CompiledApp>> programs) {
     Matcher place = FAILED_AT.matcher(reason);
     if (!place.find() || !isCheck(reason)) {
@@ -62,8 +71,9 @@ public record BridgeApps(OutboxClient outbox, InboxClient inbox, RegistryClient 
   }
 
   /**
-   * Returns the program that each of the four applications should have, by its id. The Outbox's
-   * program decides the generation; if that is unknown, so are all programs.
+   * Returns a function from each of the four applications' ids to the program that it should have.
+   * The Outbox's program identifies the release. If it matches no release, the function always
+   * returns empty.
    */
   public LongFunction<Optional<CompiledApp>> programs(Application deployedOutbox) {
     Map<Long, CompiledApp> programs = new HashMap<>();
@@ -78,8 +88,8 @@ public record BridgeApps(OutboxClient outbox, InboxClient inbox, RegistryClient 
   }
 
   /**
-   * Returns whether a check has failed. A program can also run out of budget at the position of a
-   * check.
+   * Returns whether algod's error message reports a failed assertion. The program counter alone
+   * does not show that, because a program can also run out of opcode budget at an assertion.
    */
   public static boolean isCheck(String reason) {
     Matcher place = FAILED_AT.matcher(reason);

@@ -38,13 +38,19 @@ import org.apache.tuweni.bytes.Bytes32;
  * value that cannot be decoded causes an {@link AlgodException.Malformed}.
  */
 public record BridgeReader(Algod algod, BridgeApps apps) {
-  /** The most numbered boxes that one request lists. */
+  /**
+   * The maximum number of boxes that one request lists, for boxes whose names end in a number such
+   * as a chain id or an epoch.
+   */
   public static final int NUMBERS_MAX = 4_096;
 
   /** The most bonds that one request lists. */
   private static final int BONDS_PER_REQUEST = 1_000;
 
-  /** The first keys of one kind of box after a round, in ascending order. */
+  /**
+   * The start of a listing of boxes with one name prefix, as of a round. The keys are the names
+   * without that prefix, in ascending order.
+   */
   public record Listing<T>(long round, List<T> keys, boolean hasMore) {
 
     private <U> Listing<U> map(Function<T, U> decode) {
@@ -56,7 +62,8 @@ public record BridgeReader(Algod algod, BridgeApps apps) {
   public record At<T>(long round, T value) {}
 
   /**
-   * The global state of the three applications, whose round algod does not name.
+   * The global state of the Outbox, the Inbox and the StakeRegistry. Algod does not say which round
+   * it is from.
    *
    * @param settings the deployment's parameters, with the current guardian
    * @param destinations the connected chains
@@ -118,7 +125,8 @@ public record BridgeReader(Algod algod, BridgeApps apps) {
       }
       for (long id : List.of(apps.inbox().id(), apps.registry().id())) {
         Application app = algod.application(id);
-        // Any account can create an application that names this Outbox.
+        // Any account can create an application that names this Outbox, so the creator must match
+        // too.
         if (!apps.programs(outbox).apply(id).orElseThrow().matches(app)
             || !app.creator().equals(outbox.creator())
             || !app.uint64("outbox").equals(Optional.of(apps.outbox().id()))) {
@@ -163,7 +171,10 @@ public record BridgeReader(Algod algod, BridgeApps apps) {
     return box(apps.outbox().id(), name('s', destination), StreamBox::decode);
   }
 
-  /** Returns the accumulator that was recorded for a claim or a report. */
+  /**
+   * Returns the stream's accumulator after {@code count} entries, if the Outbox has recorded it.
+   * Accounts have one recorded to claim a refund or to report a validator.
+   */
   public Optional<At<Hash32>> accumulator(RsmId destination, long count) throws AlgodException {
     return box(
         apps.outbox().id(),
@@ -176,21 +187,27 @@ public record BridgeReader(Algod algod, BridgeApps apps) {
     return numbers(apps.outbox().id(), name('a', destination), from, 1).keys().stream().findFirst();
   }
 
-  /** Lists the hashes of the entries from all chains that the Outbox keeps in boxes. */
+  /**
+   * Lists the hashes of the incoming entries, from all chains, that the Outbox keeps in boxes until
+   * they are retried or a refund is claimed with them.
+   */
   public Listing<Hash32> keptEntries() throws AlgodException {
     return firstKeys(
             apps.outbox().id(), Bytes.of('k'), Hash32.HASH_BYTES, Bytes.EMPTY, BoxNames.LIMIT_MAX)
         .map(key -> Hash32.of(key.toArray()));
   }
 
-  /** Returns whether an incoming system entry waits for a retry or a claim. */
+  /**
+   * Returns whether the Outbox has a box for an incoming entry: an answer whose callback waits for
+   * a retry, or a payout's cancellation with which a refund can be claimed.
+   */
   public boolean isKept(Hash32 entryHash) throws AlgodException {
     return algod.box(apps.outbox().id(), name('k', Bytes.wrap(entryHash.toBytes()))).isPresent();
   }
 
   /**
-   * Returns what a remote validator has earned by delivering, and was not yet paid, without its
-   * share.
+   * Returns the unpaid fees that a remote validator has earned by submitting deliveries. They
+   * exclude its part of the fees that all validators share by stake.
    */
   public long deliveryFees(RsmId chain, BridgeAddress key) throws AlgodException {
     return box(apps.outbox().id(), name('f', chain, Bytes.wrap(key.toBytes())), Bytes::toLong)
@@ -198,7 +215,10 @@ public record BridgeReader(Algod algod, BridgeApps apps) {
         .orElse(0L);
   }
 
-  /** Returns what each row of a chain's trusted validator set was paid of the shared fees. */
+  /**
+   * Returns how much of the fees that are shared by stake each of a remote chain's validators has
+   * been paid, in the order of the trusted validator set.
+   */
   public List<Long> paidShares(RsmId chain) throws AlgodException {
     Bytes rows =
         algod.box(apps.outbox().id(), name('p', chain)).map(Box::value).orElse(Bytes.EMPTY);
@@ -216,12 +236,15 @@ public record BridgeReader(Algod algod, BridgeApps apps) {
     return box(apps.inbox().id(), name('s', source), SourceBox::decode);
   }
 
-  /** Lists the numbers of a source's oldest pages. */
+  /**
+   * Lists the numbers of the oldest {@link Page}s, the boxes in which the Inbox records a source's
+   * pending entries.
+   */
   public Listing<Long> pages(RsmId source, int limit) throws AlgodException {
     return numbers(apps.inbox().id(), name('p', source), 0, limit);
   }
 
-  /** Returns a page, or empty if none of its entries is pending. */
+  /** Returns the Inbox's record of 64 consecutive entries, or empty if none of them is pending. */
   public Optional<At<Page>> page(RsmId source, long number) throws AlgodException {
     return box(
         apps.inbox().id(),
@@ -230,8 +253,9 @@ public record BridgeReader(Algod algod, BridgeApps apps) {
   }
 
   /**
-   * Returns the remote validator set that the Inbox trusted in the given state, or empty if it has
-   * adopted another one since. The state is needed because the box keeps stale rows after the set.
+   * Returns the remote validator set that the Inbox trusted in the given state, or empty if the
+   * Inbox has switched to another set since. The state gives the set's size, because the box can
+   * hold leftover rows of a larger, earlier set.
    */
   public Optional<StoredTable> trustedTable(RsmId source, SourceBox state) throws AlgodException {
     int size = StoredTable.size(state.validators());
@@ -252,7 +276,7 @@ public record BridgeReader(Algod algod, BridgeApps apps) {
     return box(apps.registry().id(), Bytes.of('c'), Candidate::decodeAll);
   }
 
-  /** Lists the keys that have a bond, as far as one request does. */
+  /** Lists the first bridge keys that have a bond, as many as one request returns. */
   public Listing<BridgeAddress> firstBondedKeys() throws AlgodException {
     return firstKeys(
             apps.registry().id(),
@@ -263,7 +287,10 @@ public record BridgeReader(Algod algod, BridgeApps apps) {
         .map(key -> BridgeAddress.of(key.toArray()));
   }
 
-  /** Returns all keys that have a bond, or empty if more remain after {@code keysMax}. */
+  /**
+   * Returns all bridge keys that have a bond, or empty if the listing is still incomplete after
+   * {@code keysMax} keys.
+   */
   public Optional<List<BridgeAddress>> bondedKeys(int keysMax) throws AlgodException {
     return allNames(apps.registry().id(), Bytes.of('b'), BONDS_PER_REQUEST, keysMax)
         .map(names ->
@@ -285,14 +312,17 @@ public record BridgeReader(Algod algod, BridgeApps apps) {
    * Returns this chain's validator set of an epoch, or empty if it has not begun or was deleted.
    */
   public Optional<At<StoredTable>> localTable(RsmId chain, Epoch epoch) throws AlgodException {
-    // The box begins with the account that paid for it.
+    // Skip the box's first 32 bytes, which name the account that paid for the box.
     return box(
         apps.registry().id(),
         name('t', Bytes.ofUnsignedLong(epoch.number())),
         value -> StoredTable.decode(chain, value.slice(Math.min(Bytes32.SIZE, value.size()))));
   }
 
-  /** Returns an account that pays or is paid. Its amount is zero if it does not exist. */
+  /**
+   * Returns an account's balance and minimum balance. The balance is zero if the account does not
+   * exist.
+   */
   public Account account(Address address) throws AlgodException {
     return algod.account(address);
   }
@@ -309,7 +339,10 @@ public record BridgeReader(Algod algod, BridgeApps apps) {
     return id == 0 ? Optional.empty() : algod.asset(id);
   }
 
-  /** Returns all box names with a prefix, or empty if more remain after {@code namesMax}. */
+  /**
+   * Returns all box names with a prefix, or empty if the listing is still incomplete after {@code
+   * namesMax} names.
+   */
   Optional<List<Bytes>> allNames(long application, Bytes prefix, int perRequest, int namesMax)
       throws AlgodException {
     List<Bytes> names = new ArrayList<>();

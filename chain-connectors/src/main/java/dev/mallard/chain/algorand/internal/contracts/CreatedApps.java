@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds the parts of an interrupted deployment among the applications that its administrator has
- * created. An application is adopted only if it has this release's programs and exactly the wanted
+ * created. An application is reused only if it has this release's programs and exactly the wanted
  * settings.
  */
 public record CreatedApps(
@@ -27,7 +27,10 @@ public record CreatedApps(
     return outbox.uint64("inbox").orElse(0L) != 0;
   }
 
-  /** Returns the oldest Outbox that has the wanted settings and is not linked yet. */
+  /**
+   * Returns the oldest Outbox that has the wanted settings, and does not name the other
+   * applications yet.
+   */
   public Optional<Long> outbox() {
     return find(
             CompiledApp.OUTBOX,

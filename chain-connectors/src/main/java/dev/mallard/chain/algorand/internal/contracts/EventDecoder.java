@@ -43,8 +43,8 @@ public final class EventDecoder {
 
   /**
    * Returns the events of a transaction and its inner transactions. Those of one application are in
-   * the order of execution, because an application cannot be re-entered. Streams of chains whose id
-   * is no {@link RsmId} are left out.
+   * the order of execution, because an application cannot be re-entered. Events about a chain whose
+   * id is not a valid {@link RsmId} are left out.
    *
    * @throws IllegalArgumentException if an event is malformed, which these programs never cause
    */
@@ -100,7 +100,10 @@ public final class EventDecoder {
     return event.decode(log).filter(v -> v.uint64(0) > 0).map(create);
   }
 
-  /** A long payload is an argument. It is found by its hash, because a caller can append others. */
+  /**
+   * Rebuilds the entry of a {@code Sent} event. A long payload is not logged, but is an argument of
+   * the call. It is identified by its hash, because a caller can append further arguments.
+   */
   private static OutboxEntry entry(ExecutedTransaction call, AbiValues sent) {
     EntryHeader header = EntryHeader.of(sent.tuple(2));
     Stream<Bytes> arguments =

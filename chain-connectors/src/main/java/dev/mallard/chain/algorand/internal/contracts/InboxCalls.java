@@ -17,19 +17,23 @@ import org.apache.tuweni.bytes.Bytes;
  */
 public final class InboxCalls {
 
-  // These are positions among the values of accept, which follow its selector.
+  // Positions of the arguments of the Inbox's method `accept`, not counting the selector.
   private static final int SOURCE = 0;
   private static final int FIRST_INDEX = 1;
   private static final int ENTRY_HASHES = 2;
   private static final int BUNDLE_HEADER = 4;
 
-  // These are the positions of the entry's header. Its payload is the last value.
+  // Positions of the entry's header among the arguments of `execute` or `give_up`, and of `retry`.
+  // The entry's payload is the last argument.
   private static final int SETTLED_HEADER = 3;
   private static final int RETRIED_HEADER = 2;
 
   private InboxCalls() {}
 
-  /** An entry as a call has shown it. A call that gives up may show a wrong payload ([AVM-4]). */
+  /**
+   * An entry as a call of the Inbox has passed it in its arguments. A call of {@code give_up},
+   * which settles an entry without executing it, may pass a wrong payload ([AVM-4]).
+   */
   public record ShownEntry(EntryHeader header, Bytes payload) {
 
     public boolean hasTruePayload() {

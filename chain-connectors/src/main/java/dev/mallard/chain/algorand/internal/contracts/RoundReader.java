@@ -36,7 +36,7 @@ public record RoundReader(BoxScan scan, BridgeApps apps, long round) {
     return one(apps.inbox().id(), BridgeReader.name('s', source), SourceBox::decode);
   }
 
-  /** Returns the pages that have pending entries from a source, oldest first. */
+  /** Returns the Inbox's records of the pending entries from a source, oldest first. */
   public List<Page> pages(RsmId source) throws IOException {
     return scan.read(
         apps.inbox().id(),
@@ -57,7 +57,10 @@ public record RoundReader(BoxScan scan, BridgeApps apps, long round) {
     return one(bridge.id(), BridgeReader.name('a', origin.bytes()), TokenBox::decode);
   }
 
-  /** Reads all tokens, routes, payouts, transfers and kept entries. */
+  /**
+   * Reads the boxes of all tokens, their balances for each chain, waiting payouts, sent transfers,
+   * and the incoming entries that wait for a retry or a refund claim.
+   */
   public TokenBoxes tokens(TokenClient bridge) throws IOException {
     return new TokenBoxes(
         byKey(bridge, 'a', TokenBox::decode),
@@ -81,7 +84,10 @@ public record RoundReader(BoxScan scan, BridgeApps apps, long round) {
     return scan.read(application, prefix, round, (_, box) -> decode.apply(box));
   }
 
-  /** Decodes the box with a name, of a kind whose names all have one length. */
+  /**
+   * Decodes the box with the given name, by a prefix search. All names with the same first byte
+   * must have the same length, so that no other box matches.
+   */
   private <T> Optional<T> one(long application, Bytes name, Function<Bytes, T> decode)
       throws IOException {
     return all(application, name, decode).stream().findFirst();

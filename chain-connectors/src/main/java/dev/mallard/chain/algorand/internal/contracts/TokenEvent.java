@@ -24,7 +24,8 @@ public sealed interface TokenEvent {
   RsmId chain();
 
   /**
-   * Returns the transfer's index: in the incoming stream for an arrival, else in the outgoing one.
+   * Returns the transfer's index: in the incoming stream for a transfer to this chain, and
+   * otherwise in the outgoing stream.
    */
   long index();
 
@@ -34,12 +35,13 @@ public sealed interface TokenEvent {
       implements TokenEvent {}
 
   /**
-   * An arrival or a refund waits for its release. {@code readyAt} is zero unless a limit holds it.
+   * The payout of an incoming transfer or of a refund waits for a call of {@code release}. {@code
+   * readyAt} is zero unless a rate limit delays the payout.
    */
   record Delayed(RsmId chain, long index, boolean isRefund, BridgeAddress payout, long readyAt)
       implements TokenEvent {}
 
-  /** An arrival or a refund was paid. */
+  /** An incoming transfer or a refund was paid out. */
   record Paid(
       RsmId chain, long index, boolean isRefund, Address receiver, long asset, BigInteger amount)
       implements TokenEvent {}
@@ -87,7 +89,10 @@ public sealed interface TokenEvent {
             decode(CANCELLED, log, (chain, v) -> new Cancelled(chain, v.uint64(1), v.bool(2))));
   }
 
-  /** Leaves out the events of a chain whose id is no {@link RsmId}. */
+  /**
+   * Decodes a log as the given event. Returns empty for another event, or if the chain id is not a
+   * valid {@link RsmId}.
+   */
   private static Optional<TokenEvent> decode(
       AbiEvent event, Bytes log, BiFunction<RsmId, AbiValues, TokenEvent> create) {
     return event

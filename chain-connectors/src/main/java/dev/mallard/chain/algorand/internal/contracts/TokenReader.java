@@ -67,7 +67,10 @@ public record TokenReader(BridgeReader deployment, TokenClient client) {
     return box('a', origin.bytes(), TokenBox::decode);
   }
 
-  /** Returns a token's traffic with a chain, or empty if it is not registered for that chain. */
+  /**
+   * Returns a token's available amount and rate limit for one other chain, or empty if the token is
+   * not registered for that chain.
+   */
   public Optional<RouteBox> route(Origin origin, RsmId chain) throws AlgodException {
     return box(
         'r',
@@ -75,12 +78,18 @@ public record TokenReader(BridgeReader deployment, TokenClient client) {
         RouteBox::decode);
   }
 
-  /** Returns a sent transfer, or empty if it is unknown or has become a {@link #payout}. */
+  /**
+   * Returns the record of a sent transfer by its name, the ticket. Returns empty if the transfer is
+   * unknown, or if its refund waits as a {@link #payout}.
+   */
   public Optional<TransferBox> transfer(BridgeAddress ticket) throws AlgodException {
     return box('t', Bytes.wrap(ticket.toBytes()), TransferBox::decode);
   }
 
-  /** Returns the tickets that begin with a prefix, without those whose refund waits. */
+  /**
+   * Returns the tickets (record names) of the sent transfers that begin with a prefix, except for
+   * transfers whose refund waits.
+   */
   public List<BridgeAddress> tickets(Bytes prefix) throws AlgodException {
     return recordNames('t', prefix);
   }
@@ -100,7 +109,10 @@ public record TokenReader(BridgeReader deployment, TokenClient client) {
         .toList();
   }
 
-  /** Returns the names of one kind of box, without the byte for the kind. */
+  /**
+   * Lists the boxes whose names begin with the byte {@code kind} and the prefix, and returns their
+   * names without that first byte.
+   */
   private List<Bytes> keys(char kind, Bytes prefix, int size) throws AlgodException {
     List<Bytes> names =
         deployment

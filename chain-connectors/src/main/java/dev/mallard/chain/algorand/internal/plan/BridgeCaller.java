@@ -14,7 +14,8 @@ import org.apache.tuweni.bytes.Bytes32;
 public record BridgeCaller(Algod algod, BridgeApps apps) {
 
   /**
-   * Returns a planner whose filler calls are allowed in every group, because they call the Inbox.
+   * Returns a planner that adds opcode budget and references with calls of the Inbox's {@code pad}.
+   * Those are allowed even in a group that may call only the Inbox.
    */
   public GroupPlanner planner(Signer payer) {
     return new GroupPlanner(algod, payer, innerCalls -> apps.inbox().pad(payer, innerCalls));

@@ -27,7 +27,7 @@ import org.apache.tuweni.bytes.Bytes32;
  */
 public record Deployer(Algod algod, Signer admin, Optional<Bytes32> genesisHash) {
 
-  /** Creates a deployer for the network that algod names. */
+  /** Creates a deployer that signs for whichever network algod reports. */
   public Deployer(Algod algod, Signer admin) {
     this(algod, admin, Optional.empty());
   }
@@ -36,7 +36,10 @@ public record Deployer(Algod algod, Signer admin, Optional<Bytes32> genesisHash)
     return deploy(Generation.CURRENT, settings);
   }
 
-  /** Deploys in five groups. After an interruption, the unfinished applications are never used. */
+  /**
+   * Creates and initializes the four applications, in five transaction groups. It does not resume
+   * an interrupted deployment, whose applications stay unused.
+   */
   public BridgeApps deploy(Generation generation, AppSettings settings) throws AlgodException {
     long outbox =
         create(

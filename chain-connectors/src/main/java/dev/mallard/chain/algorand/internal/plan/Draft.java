@@ -16,7 +16,9 @@ import java.util.stream.IntStream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A group while it is being planned: the caller's transactions, and what has been added to them.
+ * A transaction group while it is being planned: the caller's transactions, and the references and
+ * fillers added to them. A filler is a call without effect that adds opcode budget and capacity for
+ * references.
  */
 final class Draft {
   private final List<Transaction> calls;
@@ -29,10 +31,11 @@ final class Draft {
   private int innerCalls;
 
   /**
-   * Creates a draft without additions.
+   * Creates a draft with no added references or fillers.
    *
-   * @param sponsoredDeposit present if the first call's sender gets its fee by a payment just
-   *     before that call; what its account lacks of the minimum balance, which that payment adds
+   * @param sponsoredDeposit present if the payer sponsors the first call's sender, by paying it the
+   *     fee just before that call. The value is what the sender's account lacks of the minimum
+   *     balance, which is paid too
    */
   Draft(
       List<Transaction> calls,
@@ -51,7 +54,11 @@ final class Draft {
     return new Draft(calls, payer, filler, params, sponsoredDeposit);
   }
 
-  /** A filler that issues inner calls comes first, so that the other calls can use their budget. */
+  /**
+   * Returns the position of the caller's first transaction. It follows a sponsor's payment, and a
+   * filler call that issues inner calls, which comes first so that the other calls can use their
+   * opcode budget.
+   */
   int firstCall() {
     return (innerCalls > 0 ? 1 : 0) + (sponsoredDeposit.isPresent() ? 1 : 0);
   }
@@ -61,9 +68,9 @@ final class Draft {
   }
 
   /**
-   * Returns the group with the given fee on the payer's first transaction. If the pool is
-   * congested, each of the payer's transactions gets its own price out of that fee, or in excess of
-   * it.
+   * Returns the group with the given total fee on the payer's first transaction. A congested pool
+   * demands a fee of each transaction. Each of the payer's transactions then carries its own part,
+   * even if the parts exceed the given fee.
    */
   Group group(long fee) throws AlgodException.Rejected {
     List<Transaction> transactions = transactions();
@@ -102,7 +109,10 @@ final class Draft {
     references.addAll(undeclared);
   }
 
-  /** Adds fillers until the group has the given size, and returns whether it was smaller. */
+  /**
+   * Adds filler calls until the group has {@code size} transactions, and returns whether it added
+   * any.
+   */
   boolean growTo(long size, String purpose) throws AlgodException.Rejected {
     boolean isSmaller = size() < size;
     while (size() < size) {
@@ -112,7 +122,8 @@ final class Draft {
   }
 
   /**
-   * Adds the budget of {@code count} application calls. They are inner calls as far as possible.
+   * Raises the group's opcode budget by adding {@code count} application calls without effect. It
+   * prefers inner calls, which take none of the group's 16 places.
    *
    * @param innerTransactions how many inner transactions the group has so far
    */
@@ -146,7 +157,7 @@ final class Draft {
     }
     for (int i = 0; i < fillers; i++) {
       int count = i == 0 ? innerCalls : 0;
-      // Equal transactions would have the same id.
+      // The note makes each filler call unique, because equal transactions would have the same id.
       Transaction call = filler.orElseThrow().apply(count).withFee(0).withNote(Bytes.of(i));
       transactions.add(count > 0 ? 0 : transactions.size(), call);
     }
@@ -156,7 +167,10 @@ final class Draft {
     return transactions;
   }
 
-  /** Puts each reference where it takes the fewest slots, and returns whether all fit. */
+  /**
+   * Declares each needed reference in the call whose reference count it raises least, and returns
+   * whether all references fit.
+   */
   private boolean declareReferences(List<Transaction> transactions) {
     for (References needed : references) {
       Optional<Integer> best =
@@ -182,11 +196,15 @@ final class Draft {
     return sponsoredDeposit.isPresent() && position == firstCall();
   }
 
-  /** Other senders pay nothing unless they are sponsored, because they need not have a balance. */
+  /**
+   * Returns, for each transaction, the fee of a congested pool that the payer bears. It is zero for
+   * other senders, who need not have a balance, unless the payer sponsors them.
+   */
   private List<Long> payersCongestionFees(Group group) {
     List<Transaction> measured = new ArrayList<>(group.transactions());
     if (sponsoredDeposit.isPresent()) {
-      // The amount depends on these fees, so the longest one is measured.
+      // The sponsor's payment contains the fee that is computed here, and its size affects the
+      // fees. So the payment is measured with the largest amount.
       measured.set(firstCall() - 1, funding(Long.MAX_VALUE));
     }
     List<Long> fees = new Group(measured, params).congestionFees();

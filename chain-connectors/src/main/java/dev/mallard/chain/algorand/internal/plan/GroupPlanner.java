@@ -20,19 +20,21 @@ import java.util.function.IntFunction;
 import org.apache.tuweni.bytes.Bytes32;
 
 /**
- * Completes a group by simulation: declares its references, adds filler calls for more references
- * and budget, and puts the whole fee on the payer. The caller's transactions stay together and in
- * order. If the payer sends none of the group's transactions, it adds an empty payment to itself.
+ * Completes a group by simulation: declares its references, adds calls without effect (fillers) to
+ * make space for references and to raise the opcode budget, and puts the whole fee on the payer.
+ * The caller's transactions stay together and in order. If the payer sends none of the group's
+ * transactions, it adds an empty payment to itself.
  *
  * <p>A plan fits the state of the last round. It does not account for groups in the pool.
  *
- * <p>A congested pool demands a fee of each transaction. The planner pays it on the payer's, and
- * sponsors a first call from a logic signature with fixed arguments. A group with any other sender
- * waits until the congestion ends.
+ * <p>A congested pool demands a fee of each transaction. The planner sets that fee on the payer's
+ * transactions. If the first call comes from a logic signature with fixed arguments, the payer
+ * sends that account its fee. A group with any other sender waits until the congestion ends.
  */
 public final class GroupPlanner {
   /**
-   * The highest fee of a plan, and the fee of drafts: 1 ALGO, several times that of a full group.
+   * The highest fee of a planned group, and the most that a draft offers in a simulation: 1 ALGO,
+   * which is several times the fee of a full group.
    */
   private static final long FEE_MAX = 1_000_000;
 
@@ -46,13 +48,16 @@ public final class GroupPlanner {
   private final Signer payer;
   private final Optional<IntFunction<Transaction>> filler;
 
-  /** Creates a planner for groups that need no filler call. */
+  /**
+   * Creates a planner that adds no calls, for groups that have enough opcode budget and space for
+   * references by themselves.
+   */
   public GroupPlanner(Algod algod, Signer payer) {
     this(algod, payer, Optional.empty());
   }
 
   /**
-   * Creates a planner that may add filler calls.
+   * Creates a planner that may add calls without effect, for more opcode budget and references.
    *
    * @param filler returns an application call that issues the given number of inner application
    *     calls, which may be zero, and has no other effect; its note is replaced
@@ -129,7 +134,10 @@ public final class GroupPlanner {
     }
   }
 
-  /** Returns what a sponsored sender lacks of its minimum balance, or empty if there is none. */
+  /**
+   * Returns what the first call's sender lacks of its minimum balance, if the payer must send it
+   * the fee of a congested pool. Returns empty if no such payment is needed.
+   */
   private OptionalLong sponsoredDeposit(List<Transaction> calls, TransactionParams params)
       throws AlgodException {
     if (params.feePerByte() > 0
@@ -143,7 +151,10 @@ public final class GroupPlanner {
     return OptionalLong.empty();
   }
 
-  /** Grows the draft for its logic signatures' cost, and returns whether it has changed. */
+  /**
+   * Adds calls until the group's pooled budget covers its logic signatures, and returns whether it
+   * added any.
+   */
   private static boolean addLogicBudget(Draft draft, Group group, long measured)
       throws AlgodException.Rejected {
     long reserved =
@@ -179,7 +190,8 @@ public final class GroupPlanner {
       if (!isOutOfBudget(strict)) {
         return new Plan.Failed(strict.failure().get());
       }
-      // The total suffices, but a program runs out before its own inner calls add their budget.
+      // The total opcode budget suffices, but a program runs out before its own inner calls have
+      // added their part. So add budget ahead of it, in growing steps.
       draft.addBudget(
           Math.clamp(Group.INNER_TRANSACTIONS_MAX - inner.size(), 1, budgetStep), inner.size());
       budgetStep *= 2;
@@ -188,7 +200,10 @@ public final class GroupPlanner {
         "the group's needs still change after " + SIMULATIONS_MAX + " simulations");
   }
 
-  /** Adds one kind of missing resource, and returns whether the draft has changed. */
+  /**
+   * Adds the first thing that the simulation shows to be missing: logic signature budget,
+   * references or opcode budget. Returns whether the draft has changed.
+   */
   private static boolean addWhatIsMissing(Draft draft, Group group, Simulation simulation)
       throws AlgodException.Rejected {
     if (addLogicBudget(draft, group, simulation.logicSignatureBudgetConsumed())) {
@@ -205,8 +220,8 @@ public final class GroupPlanner {
   }
 
   /**
-   * Algod grants logic signatures no extra budget, so their cost is measured in a group of the
-   * largest size.
+   * Grows a draft whose logic signatures have run out of budget. A simulation cannot grant them
+   * extra budget, so their cost is measured in a group that is padded to the largest size.
    */
   private void addLogicSignatureBudget(Draft draft) throws AlgodException {
     Draft largest = draft.withoutAdditions();
@@ -222,7 +237,10 @@ public final class GroupPlanner {
     draft.growTo(Math.max(size, draft.size() + 1L), LOGIC_BUDGET);
   }
 
-  /** Logic signatures run before all applications. */
+  /**
+   * Returns whether a logic signature ran out of budget. Logic signatures run before all
+   * applications, so no application has consumed any budget then.
+   */
   private static boolean isOutOfLogicBudget(Simulation simulation) {
     return simulation.budgetConsumed() == 0 && isOutOfBudget(simulation);
   }
@@ -231,7 +249,10 @@ public final class GroupPlanner {
     return simulation.failure().filter(reason -> reason.contains(BUDGET_EXCEEDED)).isPresent();
   }
 
-  /** Returns the group size whose pooled allowance holds the logic signatures' arguments. */
+  /**
+   * Returns how many transactions the group needs for its logic signatures' arguments, since each
+   * transaction allows 1,000 bytes of them.
+   */
   private static int sizeForLogicArguments(Group group) {
     int bytes = group.logicSignatures().stream().mapToInt(LogicSignature::argumentBytes).sum();
     return Math.ceilDiv(bytes, LogicSignature.BYTES_PER_TRANSACTION);

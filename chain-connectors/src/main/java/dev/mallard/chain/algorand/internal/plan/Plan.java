@@ -8,7 +8,10 @@ import dev.mallard.chain.algorand.internal.transactions.Group;
 import dev.mallard.chain.algorand.internal.transactions.SignedGroup;
 import java.util.Optional;
 
-/** A complete group, or the reason why there is none. */
+/**
+ * The result of planning: a transaction group with its references, budget and fee, or the reason
+ * why planning failed.
+ */
 public sealed interface Plan {
   /**
    * Returns the complete group.
@@ -50,7 +53,7 @@ public sealed interface Plan {
     }
   }
 
-  /** The calls fail, or need more than a group can have. */
+  /** Planning failed, because the calls fail in a simulation or exceed a limit on one group. */
   record Failed(String reason) implements Plan {
     @Override
     public Ready orThrow() throws AlgodException.Rejected {

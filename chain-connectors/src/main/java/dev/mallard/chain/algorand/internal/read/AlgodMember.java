@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 final class AlgodMember {
   private static final Logger LOG = LoggerFactory.getLogger(AlgodPool.class);
 
-  /** How long a faulty algod is asked for the latest round only after the others. */
+  /** How long after a fault an algod is asked for the latest round only after the other algods. */
   private static final Duration FAULT_MEMORY = Duration.ofSeconds(30);
 
   private static final Condition HEALTHY = new Condition(State.HEALTHY, "", Instant.MIN, false);
@@ -87,7 +87,8 @@ final class AlgodMember {
         requireNetwork();
       }
       T result = request.to(algod);
-      // A forging or slow algod serves its requests, so a success does not clear those faults.
+      // An algod that returns false data or responds slowly still completes its requests, so a
+      // success does not clear a recent fault of those kinds.
       condition.updateAndGet(last -> isHeld(last) ? last : HEALTHY);
       return Optional.of(result);
     } catch (ChainUnavailableException e) {
@@ -119,7 +120,8 @@ final class AlgodMember {
 
   /** Returns algod's status, and fails if it has not reached the round {@code known}. */
   NodeStatus poll(long known, Optional<Announcement> announced) throws IOException {
-    // Another thread may have found a later round since the announcement.
+    // Reuse the status that this algod's long poll returned, unless another thread has found a
+    // later round since.
     Optional<NodeStatus> offered =
         announced
             .filter(each -> each.algod().equals(algod))

@@ -40,13 +40,16 @@ public final class AlgodPool {
   private final Optional<AlgodQuorum> quorum;
   private volatile AlgodMember inUse;
 
-  /** One or more requests to the same algod. It may be run again with another algod. */
+  /** One or more requests to the same algod. The pool may run them again with another algod. */
   @FunctionalInterface
   public interface Request<T> {
     T to(Algod algod) throws IOException;
   }
 
-  /** Signals that a group passes at some algods, but not at a quorum. It may be executable. */
+  /**
+   * Signals that a group passes its simulation at some algods, but not at a quorum. The group may
+   * still be executable.
+   */
   public static final class DisputedException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -55,7 +58,7 @@ public final class AlgodPool {
     }
   }
 
-  /** The status with which an algod has just ended a wait for a new block. */
+  /** The status that an algod has just returned from a long poll for a new block. */
   record Announcement(Algod algod, NodeStatus status) {}
 
   /** Creates a pool of at least one algod with a quorum of one, without connecting. */
@@ -94,8 +97,9 @@ public final class AlgodPool {
   }
 
   /**
-   * Returns the first result, on which the node must neither attest nor delete stored data. A
-   * {@link ChainUnavailableException} from the request is passed on at once, and blames no algod.
+   * Returns the result of the first algod that responds. No quorum confirms it, so the node must
+   * neither sign nor delete stored data because of it. A {@link ChainUnavailableException} from the
+   * request is passed on at once, and counts as no algod's fault.
    */
   public <T> T call(Request<T> request) throws ChainUnavailableException {
     List<String> problems = new ArrayList<>();
@@ -173,8 +177,8 @@ public final class AlgodPool {
   }
 
   /**
-   * Returns a group that passes a simulation at a quorum of algods, or a failure if as many cannot
-   * plan one.
+   * Returns a group that passes a simulation at a quorum of algods, or a failure if planning fails
+   * at a quorum of them.
    *
    * @throws ChainUnavailableException if neither holds; its cause is a {@link DisputedException} if
    *     an algod has planned a group
@@ -191,20 +195,26 @@ public final class AlgodPool {
   }
 
   /**
-   * Returns a result on which correct algods can differ for a while, or empty while it lacks a
-   * quorum.
+   * Returns a result on which correct algods can differ for a while, such as a group's status.
+   * Returns empty until a quorum agrees.
    */
   public <T> Optional<T> agreed(Request<T> request, Agreement.Merge<T> merge)
       throws ChainUnavailableException {
     return quorum.isPresent() ? quorum.get().agreed(request, merge) : Optional.of(call(request));
   }
 
-  /** Returns whether a quorum above one has left a round several rounds behind. Never blocks. */
+  /**
+   * Returns whether the algods' quorum has confirmed a round that is several rounds after the given
+   * one. It is always false with a quorum of one. Never blocks.
+   */
   public boolean isPast(long round) {
     return quorum.isPresent() && quorum.get().isPast(round);
   }
 
-  /** Fails the request in which an algod has named a past round as its last. */
+  /**
+   * Checks the last round that an algod has reported, and fails the running request if it is
+   * several rounds behind the quorum.
+   */
   public void requireCurrent(Algod algod, long lastRound) throws IOException {
     if (isPast(lastRound)) {
       throw new AlgodMember.FaultException(
@@ -225,8 +235,9 @@ public final class AlgodPool {
   }
 
   /**
-   * Returns a warning if the algod in use, or a preferred one, lacks an approved consensus upgrade.
-   * The others count only with a quorum, which asks all for their status. Never blocks.
+   * Returns a warning if the algod in use, or one listed before it, does not support an approved
+   * consensus upgrade. With a quorum above one, all algods count, because all are asked for their
+   * status. Never blocks.
    */
   public Optional<Warning> upgradeWarning() {
     return members

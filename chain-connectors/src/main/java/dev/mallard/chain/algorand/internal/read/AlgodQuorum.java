@@ -45,7 +45,10 @@ final class AlgodQuorum {
   /** The default of algod's MaxAcctLookback: it keeps the state of this many earlier rounds. */
   private static final int STATE_ROUNDS = 4;
 
-  /** How long reads of state use the last poll's round, so that a series of them polls once. */
+  /**
+   * How long reads of state reuse the round that the last poll found, so that a series of reads
+   * needs only one poll.
+   */
   private static final Duration POLL_REUSE = Duration.ofMillis(500);
 
   private final RsmId chain;
@@ -57,10 +60,13 @@ final class AlgodQuorum {
   private final AtomicReference<Poll> newest =
       new AtomicReference<>(new Poll(0, List.of(), Instant.MIN));
 
-  /** A confirmed round, and the algods that had reached it. */
+  /** A round on which a quorum has agreed, and the algods that had reached it. */
   private record Poll(long round, List<AlgodMember> reached, Instant at) {}
 
-  /** One algod's result. A failure that the chain's state causes also needs a quorum. */
+  /**
+   * One algod's result for a read: a value, or a failure that the chain's state causes, such as a
+   * missing stream. A quorum must agree on either.
+   */
   private record Vote<T>(Optional<T> value, Optional<ChainUnavailableException> failure) {
     Optional<Vote<T>> merge(Vote<T> other) {
       boolean agree =
@@ -77,7 +83,8 @@ final class AlgodQuorum {
   /**
    * Creates a quorum of {@code size} of the members.
    *
-   * @param onChosen receives the preferred sound algod that has the confirmed round
+   * @param onChosen receives the first algod without a fault that has responded for the agreed
+   *     round
    */
   AlgodQuorum(
       RsmId chain,
@@ -139,7 +146,8 @@ final class AlgodQuorum {
     Optional<T> agreed =
         requests.untilAgreed(
             soundFirst(), new Agreement<>(size, Agreement::ifEqual, AlgodMember::onOutvoted));
-    // An absence ends a slashing report, so a single 404 during an outage must not count as one.
+    // A missing block makes the node abandon a slashing report. So a single algod's 404, while the
+    // others are offline, must not count as proof that the block is missing.
     int lacking = Collections.frequency(hasIt, false);
     if (agreed.isPresent()
         || lacking > members.size() - size
@@ -218,7 +226,8 @@ final class AlgodQuorum {
   <T> Optional<T> agreed(Request<T> request, Agreement.Merge<T> merge)
       throws ChainUnavailableException {
     List<AlgodMember> sound = groups().getFirst();
-    // Correct algods often differ here, and that must not make the caller wait for a faulty one.
+    // Correct algods often differ on such a request. If enough algods have no fault, only those are
+    // asked, so that the caller does not wait for a faulty one.
     return new AlgodRequests<T>(member -> member.attempt(request, new ArrayList<>()))
         .untilAgreed(
             sound.size() >= size ? sound : soundFirst(), new Agreement<>(size, merge, _ -> {}));
@@ -228,7 +237,7 @@ final class AlgodQuorum {
     return groups().stream().flatMap(List::stream).toList();
   }
 
-  /** Returns the sound algods, and then the faulty ones. */
+  /** Returns two lists: the algods without a known fault, and the faulty ones. */
   private List<List<AlgodMember>> groups() {
     List<AlgodMember> sound = members.stream().filter(AlgodMember::isSound).toList();
     return List.of(sound, members.stream().filter(member -> !sound.contains(member)).toList());
@@ -290,7 +299,7 @@ final class AlgodQuorum {
         Map<AlgodMember, Long> polled =
             new AlgodRequests<Long>(member -> lastRound(member, confirmed, announced, problems))
                 .fromAll(asked, Math.max(1, size - lastRounds.size()));
-        // The order of preference decides who votes first.
+        // Keep the configured order of the algods, because the read asks them in this order.
         asked.stream()
             .filter(polled::containsKey)
             .forEach(member -> lastRounds.put(member, polled.get(member)));
@@ -304,7 +313,11 @@ final class AlgodQuorum {
       throw unconfirmed("the newest round", problems);
     }
 
-    /** A lower round has more voters, so a faulty algod cannot block the read by running ahead. */
+    /**
+     * Tries the algods' last rounds from the highest down, and returns the first result on which a
+     * quorum agrees. More algods have a lower round, so a faulty algod cannot block the read by
+     * running ahead.
+     */
     private Optional<Vote<T>> highest(long confirmed) throws ChainUnavailableException {
       List<Long> rounds =
           lastRounds.values().stream()

@@ -18,8 +18,9 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Sends one request to several algods, so that a slow one cannot hold up the others. A request that
- * is no longer needed runs until its timeout. The requests' threads have no {@link Fence}, so the
- * caller's applies to each start and each wait. An instance serves a single read.
+ * is no longer needed runs until its timeout. A {@link Fence}, which stops a call that the watchdog
+ * has abandoned, does not reach the requests' own threads. So the calling thread checks it whenever
+ * it starts a request or waits for one. An instance serves a single read.
  *
  * @param <T> a response
  */
@@ -60,7 +61,10 @@ final class AlgodRequests<T> {
     return responses;
   }
 
-  /** Asks one algod after another until they agree. It also asks the next if one is slow. */
+  /**
+   * Asks one algod after another until enough of them agree. If an algod is slow, the next is asked
+   * without waiting for it.
+   */
   Optional<T> untilAgreed(List<AlgodMember> members, Agreement<AlgodMember, T> agreement)
       throws ChainUnavailableException {
     Iterator<AlgodMember> spare = members.iterator();
@@ -87,7 +91,10 @@ final class AlgodRequests<T> {
     var _ = Fence.request(() -> replies.submit(() -> new Reply<>(member, ask(member))));
   }
 
-  /** A response that breaks a decoder must cost only that algod's vote. */
+  /**
+   * Asks one algod. If its response makes a decoder throw, that algod is marked faulty and the
+   * result is empty, so that the read goes on with the others.
+   */
   Optional<T> ask(AlgodMember member) throws ChainUnavailableException {
     try {
       return attempt.at(member);

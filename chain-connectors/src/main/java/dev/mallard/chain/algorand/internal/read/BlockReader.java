@@ -15,9 +15,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Reads blocks, and follows the newest by its parent links. Every block is final. Thread-safe. */
+/**
+ * Reads blocks, and checks that each new block has the previous one as its parent. Every block is
+ * final. Thread-safe.
+ */
 public final class BlockReader {
-  /** The number of cached blocks, and the longest step of the head whose links are checked. */
+  /**
+   * The number of cached blocks. If the head advances by more blocks than this at once, the blocks
+   * in between are neither read nor checked.
+   */
   private static final int RECENT_BLOCKS = 16;
 
   private final AlgodPool pool;
@@ -51,7 +57,9 @@ public final class BlockReader {
     }
   }
 
-  /** Returns whether a round that one algod has reported still lacks a quorum. */
+  /**
+   * Returns whether a round that one algod has reported is not yet confirmed by a quorum of algods.
+   */
   public boolean awaitsQuorum(long round) throws ChainUnavailableException {
     return pool.quorum() > 1 && latest().ref().number() < round;
   }
@@ -62,9 +70,10 @@ public final class BlockReader {
   }
 
   /**
-   * Returns whether the cached blocks show that the applications' state after round {@code to} is
-   * that after round {@code from}. They reach back {@link #RECENT_BLOCKS} rounds, so a caller that
-   * relies on this reads the state that often, and a wrong response does not last. Never blocks.
+   * Returns whether the cached blocks show that no bridge application was called after round {@code
+   * from}, up to round {@code to}, so that their state is unchanged. The cache holds only {@link
+   * #RECENT_BLOCKS} rounds. A caller that skips reads on this basis therefore still reads that
+   * often, which corrects a wrong response. Never blocks.
    */
   public synchronized boolean isQuiet(long from, long to) {
     if (to < from) {
@@ -103,7 +112,10 @@ public final class BlockReader {
     return tokenBridge;
   }
 
-  /** Returns the new blocks. They must not be cached until the pool has accepted them. */
+  /**
+   * Fetches the blocks after the known head from one algod. They must not be cached yet, because a
+   * quorum of algods may still have to agree on them.
+   */
   private List<BridgeBlock> follow(Algod algod, Optional<BlockHead> known, long round)
       throws IOException {
     if (known.isEmpty() || round - known.get().ref().number() > RECENT_BLOCKS) {

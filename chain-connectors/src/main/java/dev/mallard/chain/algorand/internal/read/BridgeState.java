@@ -46,7 +46,10 @@ public record BridgeState(AlgodPool pool, BridgeApps apps) {
     return read(BridgeReader::destinations);
   }
 
-  /** Returns the numbers of a source's oldest pages, in ascending order. */
+  /**
+   * Returns the numbers of the oldest pages, the boxes in which the Inbox records a source's
+   * pending entries, in ascending order.
+   */
   public List<Long> pages(RsmId source) throws ChainUnavailableException {
     return read(reader -> reader.pages(source, BridgeReader.NUMBERS_MAX)).keys();
   }
@@ -63,7 +66,8 @@ public record BridgeState(AlgodPool pool, BridgeApps apps) {
   }
 
   /**
-   * Returns the remote validator set that the Inbox trusts in a state, which must still be current.
+   * Returns the remote validator set that the Inbox trusts in the given state. It fails if the
+   * Inbox has switched to another set since.
    */
   public StakeTable trustedTable(RsmId source, SourceBox state) throws ChainUnavailableException {
     return read(reader -> reader.trustedTable(source, state))

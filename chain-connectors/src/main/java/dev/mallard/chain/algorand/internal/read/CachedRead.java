@@ -5,8 +5,8 @@ import dev.mallard.chain.ChainUnavailableException;
 import java.util.Optional;
 
 /**
- * A read of the applications' state that is not repeated while the blocks are {@linkplain
- * BlockReader#isQuiet quiet}. Not thread-safe.
+ * Caches a read of the applications' state for as long as {@link BlockReader#isQuiet} shows that no
+ * block has called them. Not thread-safe.
  *
  * @param <T> the result
  */

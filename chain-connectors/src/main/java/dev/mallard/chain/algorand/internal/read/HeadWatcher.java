@@ -20,7 +20,10 @@ import org.slf4j.LoggerFactory;
 public final class HeadWatcher implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HeadWatcher.class);
 
-  /** The pauses of these retries add up to 0.75 s, in which a block reaches the other algods. */
+  /**
+   * How often the watcher checks again whether a quorum of algods has a new block. The pauses add
+   * up to 0.75 s, in which a block normally reaches the other algods.
+   */
   private static final int QUORUM_RETRIES = 4;
 
   private static final Duration QUORUM_PAUSE_MIN = Duration.ofMillis(50);
@@ -51,8 +54,9 @@ public final class HeadWatcher implements AutoCloseable {
   }
 
   /**
-   * Returns the newest block. The first call after a notification takes the announced one. Any
-   * other asks algod, so a poll still finds a block whose notification is lost.
+   * Returns the newest block. The first call after the listener was notified returns the block that
+   * was just read. Other calls ask algod, so that polling still finds a block that the long poll
+   * has missed.
    */
   public BlockHead latest() throws ChainUnavailableException {
     return isHeadFresh.getAndSet(false) ? blocks.known().orElseThrow() : blocks.latest();
@@ -106,7 +110,10 @@ public final class HeadWatcher implements AutoCloseable {
     return status.lastRound();
   }
 
-  /** Returns the newest confirmed round, after a short wait for it to pass the given one. */
+  /**
+   * Waits briefly until a quorum of algods confirms a round after the given one, and returns it.
+   * Returns the given round if that does not happen.
+   */
   private long confirmedAfter(long round, AlgodPool.Announcement announced) {
     for (int retry = 0; follow(announced); retry++) {
       long confirmed = blocks.known().orElseThrow().ref().number();

@@ -18,8 +18,9 @@ import java.util.function.Function;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Translates the Inbox's logs into the node's events. An acceptance is a delivery without outcomes,
- * and each settled entry is a delivery of one outcome ([AVM-3]).
+ * Translates the Inbox's logs into the node's events. Algorand's Inbox accepts entries first, and
+ * settles them later ([AVM-3]). So an acceptance becomes a {@code Delivered} event without
+ * outcomes, and each settled entry becomes another with its one outcome.
  */
 public final class InboxEvents {
   private static final int OUTCOME_CODE_MAX = Outcome.EXPIRED.code();
@@ -48,7 +49,8 @@ public final class InboxEvents {
 
   List<InboxEvent> in(BridgeBlock block, RsmId remote) throws ChainUnavailableException {
     List<InboxEvent> events = new ArrayList<>();
-    // Delays come first, so that a delayed transfer never shows as paid.
+    // Payout delays come before the deliveries, so that a delayed transfer is never shown as paid
+    // in between.
     for (PayoutLog log : block.payouts()) {
       events.addAll(log.translate(blocks.tokenBridge(), remote, block.head()));
     }
@@ -118,7 +120,10 @@ public final class InboxEvents {
         : List.of(delivered);
   }
 
-  /** Returns empty if the other chain has sent an unknown code. */
+  /**
+   * Decodes one outcome from each byte, or returns empty if the other chain has sent an unknown
+   * code.
+   */
   private static Optional<List<Outcome>> outcomes(Bytes codes) {
     List<Outcome> outcomes = new ArrayList<>();
     for (byte code : codes.toArrayUnsafe()) {
@@ -130,14 +135,20 @@ public final class InboxEvents {
     return Optional.of(outcomes);
   }
 
-  /** Returns the answer that a call has shown as its payload, if any. */
+  /**
+   * Decodes the payload in the call's arguments as an answer, the entry that reports a message's
+   * outcome. Returns empty for any other call or payload.
+   */
   private static Optional<Answer> answerIn(BridgeBlock.Logged logged) {
     return InboxCalls.settled(logged.arguments())
         .or(() -> InboxCalls.retried(logged.arguments()))
         .flatMap(Answer::in);
   }
 
-  /** The payload of a system entry that tells a sender the outcome of its message ([DLV-4]). */
+  /**
+   * The payload of an entry with which the bridge itself tells a sender the outcome of its message
+   * ([DLV-4]).
+   */
   private record Answer(long index, Outcome outcome, Bytes data) {
     private static final int KIND = 2;
     private static final int OUTCOME_OFFSET = 9;

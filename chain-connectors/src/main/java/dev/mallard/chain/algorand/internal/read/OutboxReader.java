@@ -24,7 +24,10 @@ import java.util.concurrent.ConcurrentHashMap;
  * unread entry. Thread-safe.
  */
 public final class OutboxReader {
-  /** The most blocks that one call reads forwards, so that the caller can also serve the Inbox. */
+  /**
+   * The most blocks that one call scans, so that the calling thread also has time to read the
+   * Inbox.
+   */
   private static final int SCAN_BLOCKS_MAX = 128;
 
   /** The most blocks that are searched backwards for an entry. Algod keeps about 1,000. */
@@ -65,7 +68,8 @@ public final class OutboxReader {
   }
 
   /**
-   * The hash is optional, so the outage of one archival algod of a quorum must not stop a start.
+   * Returns the deployment's block if it is available. Its hash is optional, so the node starts
+   * without it if a quorum cannot confirm the block, as when one archival algod is offline.
    */
   private Optional<BridgeBlock> deploymentBlock() throws ChainUnavailableException {
     try {
@@ -145,16 +149,16 @@ public final class OutboxReader {
   }
 
   /**
-   * Reads the entries from {@code index} on into the history, as far as algod still has their
-   * blocks.
+   * Searches the blocks backwards from {@code fromRound}, and adds the entries from {@code index}
+   * on to the {@link SentHistory}. It stops at a pruned block.
    */
   public void recall(StreamId stream, long index, long fromRound) throws ChainUnavailableException {
     var _ = searchBackwards(stream, index, fromRound);
   }
 
   /**
-   * Returns the Outbox's state at a block or later. The remembered state serves only if both it and
-   * the blocks since the cursor show that nothing was sent.
+   * Returns the Outbox's state at the given block or later. It uses the cached state only if that
+   * state and the blocks since the cursor both show that nothing new was sent.
    */
   private At<StreamBox> outboxAfter(StreamId stream, OutboxCursor cursor, BlockRef block)
       throws ChainUnavailableException {
@@ -225,7 +229,10 @@ public final class OutboxReader {
             "the entries up to " + at.count() + " do not match the Outbox's accumulator");
   }
 
-  /** Returns the block of the entry after {@code count}, which must continue the accumulator. */
+  /**
+   * Finds the block that holds entry {@code count + 1}, and checks that this entry extends the
+   * accumulator {@code acc}.
+   */
   private BridgeBlock blockOfNextEntry(StreamId stream, long count, Hash32 acc, long fromRound)
       throws ChainUnavailableException {
     long index = count + 1;

@@ -13,7 +13,8 @@ import java.util.Optional;
 /**
  * Reads past blocks, a few in each call, because algod has no range queries.
  *
- * @param blocks a reader with a pool of its own
+ * @param blocks a reader with its own {@link AlgodPool}, separate from that of the node's other
+ *     reads
  */
 public record PastBlocks(BlockReader blocks, long firstBlock) implements ChainHistory {
   private static final int PAGE_BLOCKS = 4;
@@ -22,7 +23,8 @@ public record PastBlocks(BlockReader blocks, long firstBlock) implements ChainHi
   public Page<InboxEvent> events(StreamId incoming, long from, long to)
       throws ChainUnavailableException {
     List<BridgeBlock> page = newest(from, to);
-    // The submitter of a delivery matters only while the delivery is recent.
+    // Submitters are not mapped to their bridge keys here, because the submitter of a delivery
+    // matters only while the delivery is recent.
     InboxEvents reader = new InboxEvents(blocks, ShortAddresses::ofAccount);
     List<InboxEvent> events = new ArrayList<>();
     for (BridgeBlock block : page) {

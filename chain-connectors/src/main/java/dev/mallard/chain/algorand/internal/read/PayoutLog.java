@@ -27,7 +27,11 @@ public record PayoutLog(Hash32 transaction, long application, Bytes log, boolean
           TokenEvent.PAID.selector(),
           TokenEvent.CANCELLED.selector());
 
-  /** Every change of a payout involves the Inbox or the Outbox. */
+  /**
+   * Returns the logs of a top-level transaction that look like payout events. It skips transactions
+   * that call no bridge application, because every change of a payout calls the Inbox or the
+   * Outbox.
+   */
   static Stream<PayoutLog> in(Block.Entry top, BridgeApps apps) {
     if (top.transaction().tree().noneMatch(call -> apps.contains(call.applicationId()))) {
       return Stream.empty();
@@ -53,7 +57,8 @@ public record PayoutLog(Hash32 transaction, long application, Bytes log, boolean
   }
 
   /**
-   * Returns the start or end of a delay, and a refund's payment, on the connection with a chain.
+   * Translates this log into events for the start or end of a payout's delay, and for a refund's
+   * payment. Returns none unless the TokenBridge wrote it about the given remote chain.
    */
   List<InboxEvent> translate(long tokenBridge, RsmId remote, BlockHead block) {
     return application == tokenBridge
@@ -67,8 +72,9 @@ public record PayoutLog(Hash32 transaction, long application, Bytes log, boolean
   private List<InboxEvent> translate(TokenEvent event, BlockHead block) {
     long index = event.index();
     return switch (event) {
-      // A release can log an unfunded refund's delay again. Nodes of 0.5.0 ignore that log, and
-      // peers accept only equal reports.
+      // A call of `release` can log a second delay for a refund that the escrow could not cover at
+      // first. Nodes of 0.5.0 ignore that log, and peers accept only equal reports, so it is
+      // ignored here too.
       case TokenEvent.Delayed delayed when !isRelease ->
           List.of(
               new InboxEvent.TransferDelayed(

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Remembers the state of each connection at recent rounds, because algod returns a box only as it
- * is now. Thread-safe.
+ * Caches the Inbox's and the Outbox's state for each remote chain at recent rounds, because algod
+ * returns a box only as of its newest round. Thread-safe.
  */
 public final class RoundStates {
   private static final Logger LOG = LoggerFactory.getLogger(RoundStates.class);
@@ -39,9 +39,10 @@ public final class RoundStates {
   private volatile Optional<Capture> captured = Optional.empty();
 
   /**
-   * Both streams with one chain, after one round.
+   * The state of both streams with one remote chain, after one round.
    *
-   * @param oldestBase the base of the oldest page; empty if no entry is pending
+   * @param oldestBase the incoming stream's state before the delivery that created the oldest
+   *     {@link Page} of pending entries; empty if no entry is pending
    */
   public record Connection(SourceBox source, Optional<Page.Base> oldestBase, StreamBox stream) {}
 
@@ -102,7 +103,10 @@ public final class RoundStates {
     return newest;
   }
 
-  /** Returns whether algod had already left the round. */
+  /**
+   * Caches the state of all streams at the given round, and returns true if that failed because
+   * algod is already at a later round.
+   */
   private boolean isOutdatedAfterCapture(long round) {
     Optional<Capture> current = captured.filter(each -> blocks.isQuiet(each.round(), round));
     if (current.isPresent()) {
@@ -153,7 +157,10 @@ public final class RoundStates {
     throw state.pool().unavailable("algod responds too slowly to read the Inbox within one round");
   }
 
-  /** Returns empty if the responses are from different rounds. */
+  /**
+   * Reads the boxes of both streams with a chain, or returns empty if algod's responses are from
+   * different rounds.
+   */
   private Optional<At<Connection>> readOneRound(BridgeReader reader, RsmId remote)
       throws IOException {
     At<SourceBox> source = reader.source(remote).orElseThrow(() -> state.notConnected(remote));

@@ -10,7 +10,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends one group at a time, so that no step is paid for twice. Not thread-safe. */
+/**
+ * Sends a validator's calls to the registry one transaction group at a time, so that the node does
+ * not repeat, and pay again for, a call that is still pending. Not thread-safe.
+ */
 final class RegistryCalls {
   private static final Logger LOG = LoggerFactory.getLogger(RegistryCalls.class);
 
@@ -35,7 +38,7 @@ final class RegistryCalls {
     return switch (sender.plan(calls)) {
       case Plan.Failed(String reason) -> Optional.of(reason);
       case Plan.Ready ready -> {
-        // The group may reach algod even if the request fails.
+        // Record the group before sending it, because it may reach algod even if the request fails.
         pending = Optional.of(ready.signed());
         Optional<String> refusal = sender.send(ready.signed());
         if (refusal.isPresent()) {

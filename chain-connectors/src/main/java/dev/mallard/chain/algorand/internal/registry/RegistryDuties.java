@@ -32,10 +32,15 @@ import org.slf4j.LoggerFactory;
 public final class RegistryDuties implements ValidatorDuties {
   private static final Logger LOG = LoggerFactory.getLogger(RegistryDuties.class);
 
-  /** The registry counts a node as running for a day after each heartbeat. */
+  /**
+   * The interval between heartbeats. The registry counts a node as running for a day after each.
+   */
   private static final long HEARTBEAT_SECONDS = TimeUnit.HOURS.toSeconds(6);
 
-  /** How long a node waits for each validator before it. */
+  /**
+   * How long a node leaves a due call to each validator that is ahead of it in the order, before it
+   * sends the call itself.
+   */
   public static final long TURN_SECONDS = 15;
 
   private final BridgeState state;
@@ -51,7 +56,10 @@ public final class RegistryDuties implements ValidatorDuties {
   private volatile int turnsAhead;
   private boolean isSlashingLogged;
 
-  /** The epoch that could be ended at the last poll, and since when. */
+  /**
+   * The epoch that the last poll found ready to be ended, and the time at which this node first
+   * found it so.
+   */
   private Optional<Endable> endable = Optional.empty();
 
   private record Endable(long epoch, long since) {}
@@ -88,7 +96,8 @@ public final class RegistryDuties implements ValidatorDuties {
     if (isSlashed(head)) {
       return;
     }
-    // A duty that became due before this time was left undone by all earlier validators.
+    // If a duty was due before this time, all validators ahead of this node have had their turn, so
+    // this node performs it.
     long overdue = head.timestampSeconds() - before * TURN_SECONDS;
     boolean _ =
         sendHeartbeat(head)
@@ -119,7 +128,10 @@ public final class RegistryDuties implements ValidatorDuties {
             List.of(state.apps().registry().awake(sender.account(), sender.key())), "a heartbeat");
   }
 
-  /** Returns empty if this node's key is no candidate. */
+  /**
+   * Reads the time of this node's last heartbeat, or returns empty if its key is not a candidate
+   * for the next validator set.
+   */
   private Optional<Long> readLastHeartbeat() throws ChainUnavailableException {
     return state.read(BridgeReader::candidates).stream()
         .flatMap(listed -> listed.value().stream())
@@ -176,7 +188,11 @@ public final class RegistryDuties implements ValidatorDuties {
             "a call to delete the validator set of epoch " + expired.get().number());
   }
 
-  /** A node starts each outgoing stream from the set of its first epoch, so those sets are kept. */
+  /**
+   * Reads the oldest stored validator set that may be deleted once it expires. That excludes the
+   * current set, and the set of each outgoing stream's first epoch, from which a node starts that
+   * stream.
+   */
   private Optional<StoredTable> readOldestUnusedSet() throws ChainUnavailableException {
     List<Long> epochs = new ArrayList<>(state.storedEpochs());
     if (epochs.size() < 2) {

@@ -26,11 +26,14 @@ import java.util.Optional;
 /**
  * Submits a validator's statements as evidence for slashing, if this chain contradicts them
  * ([EPOCH-7]). The applications check the evidence, so no fault of this node can slash an honest
- * validator. For a false accumulator, the Outbox first records the current one, and then earlier
- * ones back to the disputed count.
+ * validator. To prove a signed accumulator false, this report has the Outbox record its current
+ * accumulator, and then earlier ones, back to the entry count that the statement names.
  */
 public final class RegistryReport implements LieReport {
-  /** How long a node waits for each node before it. */
+  /**
+   * How long a node leaves the report to each node that is ahead of it in the order, before it
+   * sends the report itself.
+   */
   public static final long TURN_SECONDS = 300;
 
   /** The assumed bound on the difference between the chain's time and this node's. */
@@ -39,7 +42,10 @@ public final class RegistryReport implements LieReport {
   /** The most entry hashes in one argument. */
   private static final int STEP_ENTRIES = InboxClient.ARGUMENT_BYTES_MAX / Hash32.HASH_BYTES;
 
-  /** The longest proof, with spares for the first and last call and for lost groups. */
+  /**
+   * The most groups that one report sends: enough for the longest accumulator proof, plus spares
+   * for the first and last call and for lost groups.
+   */
   private static final int CALLS_MAX = SentHistory.ENTRIES_MAX / STEP_ENTRIES + 8;
 
   private final Chain chain;
@@ -91,7 +97,9 @@ public final class RegistryReport implements LieReport {
         return isTurn(before) ? report(statement) : Stage.OPEN;
       }
       if (Long.compareUnsigned(statement.count(), outbox.value().count()) > 0) {
-        // The signer may have seen a block before this node did.
+        // The statement names more entries than the Outbox has. Its signer may just have seen a
+        // block before this node did, so wait until the chain's time has passed the report's
+        // creation.
         if (now > createdAt.getEpochSecond() + SKEW_SECONDS && isTurn(before)) {
           return report(statement);
         }
@@ -128,7 +136,10 @@ public final class RegistryReport implements LieReport {
     return !now.isBefore(slashableSince.orElseThrow().plusSeconds(before * TURN_SECONDS));
   }
 
-  /** Takes the next step towards a recorded accumulator at the statement's count. */
+  /**
+   * Sends the next call that makes the Outbox record the true accumulator at the statement's count.
+   * Once that is recorded, it submits the statement for slashing.
+   */
   private Stage prove(SignedStatement statement) throws ChainUnavailableException {
     OutboxClient outbox = chain.state().apps().outbox();
     Signer account = chain.sender().account();

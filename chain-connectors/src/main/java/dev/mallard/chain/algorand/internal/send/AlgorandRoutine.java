@@ -36,14 +36,18 @@ import java.util.stream.Stream;
 import org.bouncycastle.util.BigIntegers;
 
 /**
- * Routine work on Algorand. Groups have no nonces, so one can hold up a delivery only by using the
- * balance or a congested pool, and neither is allowed.
+ * Releases delayed token payouts on Algorand, as a node's routine work. Algorand has no nonces, so
+ * a release could delay a delivery only by draining the account or by competing in a congested
+ * pool. Releases are postponed in both cases.
  */
 public final class AlgorandRoutine implements RoutineWork {
   /** The highest fee of a release, in microALGO. An ordinary one costs a tenth of it. */
   private static final long RELEASE_FEE_MAX = 50_000;
 
-  /** The balance that stays for a delivery's fee and the deposit of its page, in microALGO. */
+  /**
+   * The balance that releases must leave in the account, in microALGO. It pays for a delivery's fee
+   * and for the storage deposit of its pending entries.
+   */
   private static final long RESERVE = 4 * Fees.GROUP_MAX;
 
   private static final BigInteger UNITS_PER_MICROALGO = BigInteger.TEN.pow(12);
@@ -52,7 +56,10 @@ public final class AlgorandRoutine implements RoutineWork {
   private final GroupSender sender;
   private final KnownPayouts known = new KnownPayouts();
 
-  /** The listed payouts that have been read, including those that {@link #known} has dropped. */
+  /**
+   * The keys of the waiting payouts whose boxes have been read, including those that {@link #known}
+   * has dropped to limit its size.
+   */
   private final Set<BigInteger> seen = new HashSet<>();
 
   private long application;
@@ -185,7 +192,8 @@ public final class AlgorandRoutine implements RoutineWork {
     SignedGroup group = plan.signed();
     Optional<String> refusal = sender.send(group);
     if (refusal.isPresent()) {
-      // The group has passed its simulation, so the pool probably holds another node's release.
+      // The group has passed its simulation, so the likely cause is that the pool already holds
+      // another node's release of this payout. A refused group costs nothing.
       budget.refund(cost);
       return new Refused(refusal.get());
     }

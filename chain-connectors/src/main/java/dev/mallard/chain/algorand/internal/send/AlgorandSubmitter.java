@@ -37,8 +37,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has a stream's deliveries accepted. The same group executes those of the first entries that pass
- * a simulation, and the {@link Settler} does the rest.
+ * Submits a stream's deliveries to the Inbox, which accepts their entries. The same transaction
+ * group also executes the first entries, as far as they pass a simulation. The {@link Settler}
+ * executes the rest later.
  *
  * <p>In a congested pool, the group also pays the fee of the {@link
  * dev.mallard.chain.algorand.internal.transactions.calls.CertificateVerifier}, and executes no
@@ -47,18 +48,25 @@ import org.slf4j.LoggerFactory;
 public final class AlgorandSubmitter implements DeliverySubmitter {
   private static final Logger LOG = LoggerFactory.getLogger(AlgorandSubmitter.class);
 
-  /** A group also needs the verifier's call, {@code accept} and a call that adds budget. */
+  /**
+   * The most entries that a delivery's group executes. Three of its transactions are needed for the
+   * certificate verifier's call, {@code accept}, and a call that adds opcode budget.
+   */
   private static final int EXECUTIONS_MAX = Group.SIZE_MAX - 3;
 
   /**
-   * Deliveries wait while a congested pool demands more than this, in microALGO a byte. Accepting
-   * an entry starts its window, so its execution must stay affordable even if the price rises.
+   * Deliveries wait while a congested pool demands more than this, in microALGO a byte. An accepted
+   * entry can fail if it is not executed in time, so this limit is a quarter of that for
+   * executions, which leaves a margin for rising fees.
    */
   private static final long FEE_PER_BYTE_MAX = Executions.FEE_PER_BYTE_MAX / 4;
 
   private static final int ATTEMPTS_KEPT_MAX = 32;
 
-  /** The time for choosing a group's executions, which is less than a round. */
+  /**
+   * The time allowed for finding the entries that a delivery's group can also execute. It is less
+   * than a round.
+   */
   private static final Duration CHOICE_BUDGET = Duration.ofSeconds(2);
 
   private final BridgeState state;
@@ -77,8 +85,9 @@ public final class AlgorandSubmitter implements DeliverySubmitter {
   private Optional<Delivery> lastSent = Optional.empty();
 
   /**
-   * The last entry of a group that was lost. A recipient can pass a simulation and fail in the next
-   * round, so entries up to this one are accepted without being executed.
+   * The last index of a delivery whose group was sent, but never entered a block. A recipient can
+   * pass a simulation and then fail, which fails the whole group. So entries up to this index are
+   * submitted again without being executed.
    */
   private final AtomicLong lostUpTo;
 
@@ -119,7 +128,10 @@ public final class AlgorandSubmitter implements DeliverySubmitter {
     this.lostUpTo = stalled.lostUpTo;
   }
 
-  /** The successor shares the groups in flight, and the record of those that were lost. */
+  /**
+   * Returns a submitter to replace this one after a stall. It shares the groups in flight, and the
+   * record of those that were lost.
+   */
   @Override
   public Optional<DeliverySubmitter> successor() {
     return Optional.of(new AlgorandSubmitter(this));
@@ -184,8 +196,9 @@ public final class AlgorandSubmitter implements DeliverySubmitter {
   }
 
   /**
-   * Returns the delivery with the entries of a pending one in front. A simulation ignores the pool,
-   * and the Inbox skips accepted entries, so the result passes with and without the pending group.
+   * Returns the next delivery with the entries of the pending delivery added in front. A simulation
+   * does not see the pending group in the pool, and the Inbox skips entries that it has accepted.
+   * So the result passes whether or not the pending group has run.
    */
   private static Delivery overlapping(Delivery pending, Delivery next, SourceBox inbox) {
     List<OutboxEntry> entries =
@@ -220,7 +233,8 @@ public final class AlgorandSubmitter implements DeliverySubmitter {
       return refusal(delivery, ((Plan.Failed) plan).reason());
     }
     if (alone.feePerByte() > 0) {
-      // The group holds a payment of the verifier's fee, so it may execute nothing.
+      // In a congested pool, the group includes a payment of the certificate verifier's fee. The
+      // Inbox executes no entry in a group that has a payment.
       return send(delivery, new Choice(alone, List.of()), alone);
     }
     long skipped = Math.max(acceptedBefore, lostUpTo.get());
@@ -234,7 +248,8 @@ public final class AlgorandSubmitter implements DeliverySubmitter {
     if (choice.isPresent()) {
       return send(delivery, choice.get(), alone);
     }
-    // A group is valid for only a few rounds, which may have passed by now.
+    // Plan `accept` again: a group is valid for only a few rounds, which may have passed while the
+    // executions were chosen.
     return switch (sender.plan(accept)) {
       case Plan.Ready fresh -> send(delivery, new Choice(fresh, List.of()), fresh);
       case Plan.Failed(String reason) -> refusal(delivery, reason);
@@ -267,15 +282,19 @@ public final class AlgorandSubmitter implements DeliverySubmitter {
     return refusal.isPresent() ? refusal(delivery, refusal.get()) : onSent(delivery, plan);
   }
 
-  /** An execution in the pool can delete a page, which {@code accept} must then create again. */
+  /**
+   * Returns whether algod refused a group for missing opcode budget or box references. That happens
+   * if an execution in the pool deletes a box of pending entries, which {@code accept} must then
+   * create again.
+   */
   private static boolean lacksResources(String refusal) {
     return refusal.contains("dynamic cost budget exceeded")
         || refusal.contains("invalid Box reference");
   }
 
   /**
-   * Chooses the executions. Returns empty if planning throws or exceeds {@link #CHOICE_BUDGET}, so
-   * that no recipient can block {@code accept}.
+   * Chooses the entries that the delivery's group also executes. Returns empty if planning throws
+   * or exceeds {@link #CHOICE_BUDGET}, so that no recipient can block {@code accept}.
    */
   private Optional<Choice> choose(
       List<Transaction> accept, Plan.Ready alone, List<Candidate> candidates) {
@@ -299,7 +318,10 @@ public final class AlgorandSubmitter implements DeliverySubmitter {
     return Optional.empty();
   }
 
-  /** Adds the candidates that pass and fit, which bisection finds while time is left. */
+  /**
+   * Adds to the group the entries of {@code more} whose execution passes a simulation and fits. It
+   * finds them by bisection, for as long as time is left.
+   */
   private Choice extend(
       List<Transaction> accept,
       long acceptFee,

@@ -14,14 +14,18 @@ import org.apache.tuweni.bytes.Bytes;
 /** Plans groups that execute entries, within what the entries' gas limits pay for ([AVM-4]). */
 public record Executions(GroupSender sender, InboxClient inbox, RsmId source) {
   /**
-   * Up to this price of a congested pool, in microALGO a byte, the node pays the surcharge itself.
-   * A window runs on during congestion, so waiting could make a deliverable message fail.
+   * Up to this fee of a congested pool, in microALGO a byte, the node pays the surcharge itself. An
+   * accepted entry's time for execution keeps running during congestion, so waiting could make a
+   * deliverable message fail.
    *
-   * <p>The node pays a higher price only if the entries' gas limits cover it.
+   * <p>The node pays a higher fee only if the entries' gas limits cover it.
    */
   static final long FEE_PER_BYTE_MAX = 64;
 
-  /** A pending entry, with the hashes of its page if a call needs them. */
+  /**
+   * An entry to execute or give up. If the Inbox may have dropped the entry's hash, {@code
+   * pageHashes} holds the hashes of its neighbours in the Inbox's page, which prove it.
+   */
   record Candidate(OutboxEntry entry, Bytes pageHashes) {}
 
   /**

@@ -32,7 +32,10 @@ import org.jspecify.annotations.Nullable;
 /** Plans, sends and tracks the groups that the bridge key's account pays for. Thread-safe. */
 public final class GroupSender {
 
-  /** A short validity lets a lost group be replaced soon. */
+  /**
+   * The number of rounds for which a group stays valid. It is small, so that a lost group can be
+   * replaced soon.
+   */
   private static final int VALID_ROUNDS = 10;
 
   private static final Status EXPIRED = new Status.Lost("the group has expired");
@@ -52,7 +55,7 @@ public final class GroupSender {
     /** A block includes the group. */
     record Confirmed(long round) implements Status {}
 
-    /** The group has expired or no longer passes. It has cost nothing. */
+    /** The group has expired, or algod has dropped or refused it. It has cost no fee. */
     record Lost(String reason) implements Status {}
   }
 
@@ -95,22 +98,26 @@ public final class GroupSender {
     return pool.call(algod -> algod.account(account.address())).spendable();
   }
 
-  /** Returns false only if the pools of a quorum demand no more than the minimum fee. */
+  /**
+   * Returns whether the transaction pool is congested. It is false only if a quorum of algods agree
+   * that the minimum fee is enough.
+   */
   boolean isCongested() throws ChainUnavailableException {
     return pool.agreed(signing(algod -> params(algod).feePerByte() > 0), Agreement::ifEqual)
         .orElse(true);
   }
 
   /**
-   * Completes and signs a group that costs at most {@link Fees#GROUP_MAX}. The reason of a failure
-   * names the bridge's check, if one failed.
+   * Completes and signs a group that costs at most {@link Fees#GROUP_MAX}. If an assertion of a
+   * bridge application fails, the failure's reason is that assertion's message.
    */
   public Plan plan(List<Transaction> calls) throws ChainUnavailableException {
     return plan(calls, ready -> ready);
   }
 
   /**
-   * Also applies the caller's limits to each algod's group, so that exceeding them needs a quorum.
+   * Plans a group, and applies {@code limits} to each algod's plan. A plan thus fails for exceeding
+   * the limits only if it does so at a quorum of algods.
    */
   Plan plan(List<Transaction> calls, Function<Plan.Ready, Plan> limits)
       throws ChainUnavailableException {
@@ -157,7 +164,10 @@ public final class GroupSender {
         .orElseGet(() -> pool.isPast(group.lastValid()) ? EXPIRED : new Status.Pending());
   }
 
-  /** Algods may lose a group for different reasons. */
+  /**
+   * Returns the status on which two algods agree, if any. Two reports of a lost group agree even if
+   * they give different reasons.
+   */
   private static Optional<Status> merge(Status one, Status other) {
     boolean areLost = one instanceof Status.Lost && other instanceof Status.Lost;
     return areLost || one.equals(other) ? Optional.of(other) : Optional.empty();
@@ -174,7 +184,10 @@ public final class GroupSender {
     return pinned(offered, offered.firstValid(), offered.firstValid() + VALID_ROUNDS);
   }
 
-  /** The pinned hash keeps the signatures from being valid on another network. */
+  /**
+   * Returns algod's parameters with the configured genesis hash in place of algod's, so that a
+   * dishonest algod cannot obtain signatures for another network.
+   */
   private TransactionParams pinned(TransactionParams offered, long firstValid, long lastValid) {
     return new TransactionParams(
         offered.genesisId(),
@@ -186,15 +199,16 @@ public final class GroupSender {
   }
 
   /**
-   * Algod computes its price only when a group arrives, so on an idle network it would report past
-   * congestion indefinitely. An expired payment updates the price, and costs nothing.
+   * Makes algod update its congestion fee, by sending it an expired payment, which costs nothing.
+   * Algod computes that fee only when a group arrives, so on an idle network it would report past
+   * congestion indefinitely.
    */
   private void refreshPrice(Algod algod, TransactionParams params) throws AlgodException {
     Transaction payment = Transaction.pay(account, account.address(), 0).withFee(params.minFee());
     try {
       algod.send(new Group(List.of(payment), pinned(params, 1, 1)).sign());
     } catch (AlgodException.Rejected | AlgodException.Unreachable expected) {
-      // The pool refuses the payment for its fee or for its rounds.
+      // The pool is expected to refuse the payment, because its fee is too low or it has expired.
     }
   }
 
@@ -205,18 +219,22 @@ public final class GroupSender {
     try {
       plan = new BridgeCaller(algod, apps).planner(account).plan(calls, params);
     } catch (AlgodException.Malformed e) {
-      // A recipient can make a simulation exceed the client's limits, which must not stop other
-      // calls.
+      // A message's recipient can make the simulation's response exceed the client's limits. That
+      // fails only this plan, and must not count as algod's fault, which would stop other calls.
       return new Plan.Failed(String.valueOf(e.getMessage()));
     }
-    // A slow algod could use up the validity, and expired groups count towards giving up.
+    // Check again, because a slow algod could have used up the group's valid rounds. Groups that
+    // expire count towards giving up their entries.
     pool.requireCurrent(algod, params.firstValid());
     return plan instanceof Plan.Failed(String reason)
         ? new Plan.Failed(explain(algod, reason))
         : plan;
   }
 
-  /** Programs never change, so they are identified once, at the first failed check. */
+  /**
+   * Replaces algod's error message by that of the failed assertion, if there is one. The
+   * applications' programs never change, so they are looked up only once.
+   */
   private String explain(Algod algod, String reason) throws AlgodException {
     if (!BridgeApps.isCheck(reason)) {
       return reason;
@@ -239,7 +257,8 @@ public final class GroupSender {
           ? new Status.Pending()
           : new Status.Lost(explain(algod, first.poolError()));
     } catch (AlgodException.NotFound unknown) {
-      // A congested pool would refuse an expired group for its fee, as if it could still run.
+      // Check for expiry before sending the group again. A congested pool would refuse an expired
+      // group for its low fee, as if it could still run.
       if (algod.status().lastRound() >= group.lastValid()) {
         return EXPIRED;
       }

@@ -10,18 +10,24 @@ import java.util.TreeMap;
 import java.util.function.LongFunction;
 
 /**
- * Decides when this node tries each pending entry of a stream ([AVM-4]). Times are values of the
- * stream's clock, which counts rounds. Not thread-safe.
+ * Decides when this node tries to execute each entry that the Inbox has accepted ([AVM-4]). Times
+ * are values of the stream's clock, which counts the rounds outside pauses. Not thread-safe.
  *
  * <p>The node that submitted an entry tries it in the next round, and the other nodes at most 9
  * rounds later. A failing entry is tried again after 1, 2, 4 and up to {@link #BACKOFF_ROUNDS_MAX}
- * rounds, and once more before it is given up.
+ * rounds, and once more before its window for execution ends and it is given up.
  */
 final class Schedule {
-  /** Nodes hold at most 4,096 unsettled bundles of 64 entries. */
+  /**
+   * The most pending entries that the schedule tracks. Nodes hold at most 4,096 unsettled bundles
+   * of 64 entries.
+   */
   static final int ENTRIES_MAX = 4_096 * Page.ENTRIES;
 
-  /** The most first tries, and the most other tries, of one round. */
+  /**
+   * The most entries that are tried for the first time in one round. {@link #RETRIES_MAX} limits
+   * the repeated tries.
+   */
   static final int FIRST_TRIES_MAX = 128;
 
   static final int RETRIES_MAX = 32;
@@ -31,7 +37,10 @@ final class Schedule {
 
   static final int BACKOFF_ROUNDS_MAX = 32;
 
-  /** Nodes after this place in the order try at the same time. A duplicate costs nothing. */
+  /**
+   * The number of nodes that get a turn of their own to try an entry. All later nodes try at the
+   * same time, which is harmless because a duplicate execution costs no fee.
+   */
   private static final int TURNS_MAX = 6;
 
   private final NavigableMap<Long, Pending> entries = new TreeMap<>();
@@ -44,8 +53,8 @@ final class Schedule {
   }
 
   /**
-   * Creates a schedule with a node's own order, so that slow entries do not delay the same others
-   * on every node.
+   * Creates a schedule whose order of entries differs from node to node, so that an entry that is
+   * slow to simulate does not delay the same entries on every node.
    *
    * @param nodeMask the bits of an index that are inverted to order entries that have waited
    *     equally long
@@ -76,7 +85,10 @@ final class Schedule {
       return index;
     }
 
-    /** Returns the end of the entry's window. */
+    /**
+     * Returns the clock value at which the entry's time for execution ends, after which it may be
+     * given up.
+     */
     long due() {
       return due;
     }
@@ -85,19 +97,26 @@ final class Schedule {
       return tries == 0;
     }
 
-    /** Returns how often an execution after the window was sent in vain. */
+    /**
+     * Returns how often this node has sent an execution of the still pending entry after {@link
+     * #due}.
+     */
     int lateSends() {
       return lateSends;
     }
 
     /**
-     * Returns how often its planning threw after the window, while another call could be planned.
+     * Returns how often planning this entry's execution has thrown after {@link #due}, although
+     * algod and the signer worked for another call.
      */
     int lateErrors() {
       return lateErrors;
     }
 
-    /** Backs off, but not past the last round of the window, or this node's turn to give up. */
+    /**
+     * Records a try, and schedules the next with exponential backoff. The backoff skips neither the
+     * last chance to execute before {@link #due}, nor this node's turn to give the entry up.
+     */
     void onTry(long clock) {
       long next = clock + Backoff.delay(1, tries++, BACKOFF_ROUNDS_MAX);
       long lastChance = due - LANDING_ROUNDS;
@@ -130,7 +149,10 @@ final class Schedule {
     }
   }
 
-  /** Returns how many rounds a node that did not submit an entry waits for those before it. */
+  /**
+   * Returns how many rounds a node waits before it tries an entry that another node submitted,
+   * given the number of nodes whose turn comes first.
+   */
   static long delay(int turnsAhead) {
     return (long) LANDING_ROUNDS + Math.clamp(turnsAhead, 0, TURNS_MAX);
   }
@@ -139,12 +161,15 @@ final class Schedule {
     return entries.size();
   }
 
-  /** Forgets the entries of all other pages. */
+  /** Forgets the entries that are in none of the {@link Page}s with the given numbers. */
   void retainPages(Set<Long> numbers) {
     entries.keySet().removeIf(index -> !numbers.contains(Page.numberOf(index)));
   }
 
-  /** Adds a page's new entries, each with its delay, and forgets its settled ones. */
+  /**
+   * Adds the pending entries of a {@link Page} that are not scheduled yet, and forgets those that
+   * have been settled. {@code delays} gives the rounds to wait before an index's first try.
+   */
   void update(Page page, long clock, LongFunction<Long> delays) {
     entries
         .subMap(page.firstIndex(), true, page.lastIndex(), true)
@@ -172,8 +197,9 @@ final class Schedule {
   }
 
   /**
-   * Returns this node's order of tries. Entries that were never tried alone come first, because
-   * they may have failed only through a neighbour. Within each kind, the longest wait comes first.
+   * Returns the order in which this node tries entries. Entries that were never tried in a group of
+   * their own come first, because another entry of their group may have caused their failure.
+   * Otherwise the longest wait comes first.
    */
   Comparator<Pending> order() {
     return Comparator.<Pending, Boolean>comparing(entry -> entry.wasTriedAlone)

@@ -37,9 +37,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Executes the pending entries of one stream, and gives up those that still fail after their window
- * ([AVM-4]). It keeps nothing on disk: the Inbox's pages and the node's bundles are enough after
- * any restart. One thread calls {@link #settle}.
+ * Executes the entries of one stream that the Inbox has accepted ([AVM-4]). An entry that still
+ * fails after its window, the rounds allowed for its execution, is given up: settled without
+ * execution. The settler keeps nothing on disk: the Inbox's record of pending entries and the
+ * node's bundles are enough after any restart. One thread calls {@link #settle}.
  *
  * <p>The node gives no entry up while the pool is congested, and settles nothing while it cannot
  * pay for the largest group. An outage of algod or of the signer does not count as a failed try.
@@ -48,13 +49,22 @@ import org.slf4j.LoggerFactory;
 public final class Settler {
   private static final Logger LOG = LoggerFactory.getLogger(Settler.class);
 
-  /** One call of a group adds budget, and one more may be needed for references. */
+  /**
+   * The most entries that one group executes. One of its calls adds opcode budget, and one more may
+   * be needed for references.
+   */
   private static final int EXECUTIONS_MAX = Group.SIZE_MAX - 2;
 
-  /** An entry is given up once this many executions after its window were sent in vain. */
+  /**
+   * An entry is given up once this many executions were sent after its time for execution had
+   * ended, and no block has included any of them.
+   */
   private static final int LATE_SENDS_MAX = 3;
 
-  /** An entry is also given up if its planning throws more often than this after its window. */
+  /**
+   * An entry is also given up if planning its execution throws more often than this after its time
+   * for execution has ended.
+   */
   private static final int LATE_ERRORS_MAX = 3;
 
   private final BridgeState state;
@@ -81,7 +91,8 @@ public final class Settler {
   /**
    * Creates a settler.
    *
-   * @param turnsAhead the number of nodes that try an entry of another submitter before this one
+   * @param turnsAhead how many nodes get their turn before this node, for an entry that another
+   *     node submitted
    */
   public Settler(
       BridgeState state,
@@ -139,14 +150,17 @@ public final class Settler {
     List<List<Task>> fresh = groups(tasks(firstTries, store, clock), EXECUTIONS_MAX);
     // An entry that has failed gets a group of its own, so that it cannot make others fail.
     List<List<Task>> again = groups(tasks(retries, store, clock), 1);
-    // Each kind has half of the time for itself, so that neither can starve the other.
+    // First tries and retries each have half of the time, so that neither can starve the other.
     long start = System.nanoTime();
     long freshNanos = again.isEmpty() ? budget.toNanos() : budget.toNanos() / 2;
     tryGroups(fresh, clock, () -> System.nanoTime() - start < freshNanos);
     tryGroups(again, clock, () -> System.nanoTime() - start < budget.toNanos());
   }
 
-  /** Records entries that this node is about to have accepted, so that it tries them first. */
+  /**
+   * Records the range of entries that this node is about to submit to the Inbox. The node tries to
+   * execute those without waiting for other nodes' turns.
+   */
   void onSubmitting(long first, long last) {
     Range before = submitted;
     submitted =
@@ -176,7 +190,10 @@ public final class Settler {
     scannedCount = inbox.count();
   }
 
-  /** With a low balance, an execution could fail where giving up still passes. */
+  /**
+   * Returns whether the account can pay for the largest group, and records a problem if not. With
+   * less, the node could give up an entry only because it cannot afford the execution.
+   */
   private boolean canPay() throws ChainUnavailableException {
     boolean canPay = sender.spendable() >= Fees.GROUP_MAX;
     problem =
@@ -189,7 +206,10 @@ public final class Settler {
     return canPay;
   }
 
-  /** Returns the tasks in index order, so that consecutive entries share a receipt. */
+  /**
+   * Loads the entries from the node's store, and returns them as tasks in index order, so that
+   * consecutive entries share a receipt.
+   */
   private List<Task> tasks(List<Pending> entries, StoredPages store, long clock)
       throws IOException {
     List<Task> tasks = new ArrayList<>();
@@ -209,7 +229,10 @@ public final class Settler {
     return tasks;
   }
 
-  /** Splits tasks into groups of neighbours, and returns the groups in this node's order. */
+  /**
+   * Splits the tasks into consecutive groups of at most {@code size}, and sorts the groups by
+   * {@link Schedule#order}.
+   */
   private List<List<Task>> groups(List<Task> tasks, int size) {
     return tasks.stream()
         .gather(Gatherers.windowFixed(size))
@@ -237,8 +260,9 @@ public final class Settler {
   }
 
   /**
-   * Sends the tasks in one group if they pass together, and otherwise each half on its own. A half
-   * for which no time is left becomes retries, ahead of the entries that have failed alone.
+   * Sends the tasks in one group if they pass a simulation together, and otherwise each half on its
+   * own. If no time is left for the second half, its entries are retried later, ahead of entries
+   * that have failed in a group of their own.
    */
   private void execute(List<Task> tasks, long clock, BooleanSupplier hasTime)
       throws ChainUnavailableException {
@@ -267,9 +291,11 @@ public final class Settler {
             .send(ready.signed())
             .ifPresent(
                 reason -> LOG.debug("stream {}: algod refused an execution: {}", stream, reason));
-        // A send that throws says nothing about the entries, so it does not count.
+        // This is skipped if the send throws. That says nothing about the entries, so it must not
+        // count towards giving them up.
         tasks.forEach(task -> task.pending().onSent(clock));
-        // The pool runs groups in order, so giving up has no effect if the execution holds.
+        // The call that gives up the entry follows its execution in the pool, and so has no effect
+        // if that execution succeeds.
         if (isHopeless) {
           onFailure(first, "it passes simulations, but no block includes it", clock);
         }
@@ -278,9 +304,10 @@ public final class Settler {
   }
 
   /**
-   * An entry whose planning keeps throwing after its window counts as failing. An exception counts
-   * only if no algod could plan the entry and another call can be planned, because otherwise algod
-   * or the signer is at fault.
+   * Plans the tasks' execution. If planning a single entry keeps throwing after its time for
+   * execution has ended, this returns a failed plan, so that the entry is given up. An exception
+   * counts only if no algod could plan the entry and another call can be planned, because otherwise
+   * algod or the signer is at fault.
    */
   private Plan plan(List<Task> tasks, long clock) throws ChainUnavailableException {
     try {
@@ -318,7 +345,8 @@ public final class Settler {
   }
 
   private void giveUp(Task task, String cause, long clock) throws ChainUnavailableException {
-    // A congested pool can refuse an execution, and still take this smaller group.
+    // A congested pool could refuse the entry's execution, and still take the smaller group that
+    // gives it up. So no entry is given up during congestion.
     if (sender.isCongested()) {
       return;
     }
@@ -337,11 +365,15 @@ public final class Settler {
   }
 
   /**
-   * Finds pending entries in the node's store. It serves one pass, and keeps the last page that it
-   * read.
+   * Finds pending entries in the node's stored bundles. An instance serves one call of {@link
+   * Settler#settle}, and caches the entries of the last {@link Page} that it read.
    */
   static final class StoredPages {
-    /** A page's base is at most one delivery before it, and each bundle has an entry. */
+    /**
+     * The most bundles to read for one {@link Page}. Reading starts at the delivery that created
+     * the page, which begins at most one delivery's entries before it, and each bundle has at least
+     * one entry.
+     */
     private static final int BUNDLES_MAX = Page.ENTRIES + InboxClient.DELIVERY_ENTRIES_MAX;
 
     private final StoredEntries stored;
@@ -357,12 +389,16 @@ public final class Settler {
       this.inbox = inbox;
     }
 
-    /** Returns an entry with its proof, or empty while the node lacks a bundle that this needs. */
+    /**
+     * Returns an entry, with the hashes of its page if the Inbox may need them as proof. Returns
+     * empty while the node lacks a necessary bundle.
+     */
     Optional<Candidate> find(Page page, long index) throws IOException {
       if (loadedPage != page.number()) {
         load(page);
       }
-      // Another delivery may be accepted before the call runs.
+      // Another delivery may be accepted before the call runs, and push this entry's hash out of
+      // the recent hashes that the Inbox stores.
       boolean mayNeedHashes = inbox.needsPageHashes(index - InboxClient.DELIVERY_ENTRIES_MAX);
       return Optional.ofNullable(entries.get(index))
           .filter(_ -> !pageHashes.isEmpty() || !inbox.needsPageHashes(index))

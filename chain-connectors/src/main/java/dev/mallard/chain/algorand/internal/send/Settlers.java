@@ -17,7 +17,10 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the settlers of all incoming streams once for each block, on a thread of its own. */
+/**
+ * Runs the {@link Settler} of each incoming stream once for each block, on a thread of its own, to
+ * execute the entries that the Inbox has accepted.
+ */
 public final class Settlers implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Settlers.class);
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
@@ -25,7 +28,10 @@ public final class Settlers implements AutoCloseable {
   /** The time for one stream in one pass, which is less than a round. */
   private static final Duration STREAM_BUDGET = Duration.ofSeconds(2);
 
-  /** The polls without a notification after which this thread asks algod for the head itself. */
+  /**
+   * After this many poll intervals without a new-block notification, the thread asks algod for the
+   * newest block itself.
+   */
   private static final int SILENT_POLLS_MAX = 4;
 
   private final BlockReader blocks;
@@ -37,7 +43,7 @@ public final class Settlers implements AutoCloseable {
   private volatile boolean isClosed;
 
   /**
-   * Creates the group, without starting its thread.
+   * Creates an instance that has no settlers yet, without starting its thread.
    *
    * @param poll the interval at which it repeats a failed pass while no notification arrives
    */
@@ -77,7 +83,8 @@ public final class Settlers implements AutoCloseable {
           settledRounds.put(stream, round);
         }
       } catch (IOException e) {
-        // The node's health checks report a failing algod, signer or disk.
+        // A debug message is enough, because the node's health checks report a failing algod,
+        // signer or disk.
         LOG.debug(
             "stream {}: pending entries were not settled, will retry: {}", stream, e.getMessage());
       } catch (RuntimeException e) {

@@ -8,7 +8,10 @@ import java.util.stream.IntStream;
 import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.bytes.Bytes32;
 
-/** Transactions that succeed or fail together, in this order. It changes no fee or reference. */
+/**
+ * Transactions that succeed or fail together, in this order. This class leaves their fees and
+ * references as the caller has set them.
+ */
 public record Group(List<Transaction> transactions, TransactionParams params) {
   public static final int SIZE_MAX = 16;
 
@@ -19,8 +22,8 @@ public record Group(List<Transaction> transactions, TransactionParams params) {
   public static final int BUDGET_PER_CALL = 700;
 
   /**
-   * Covers the fee field, and an Ed25519 signature or the framing of a logic signature with 20
-   * arguments.
+   * An upper bound on the bytes that a transaction gains from its fee field, and from an Ed25519
+   * signature or the framing of a logic signature with 20 arguments.
    */
   private static final int ENVELOPE_BYTES_MAX = 100;
 
@@ -45,11 +48,12 @@ public record Group(List<Transaction> transactions, TransactionParams params) {
   }
 
   /**
-   * Returns the fee that a congested pool demands of each transaction itself, or up to about 1,000
-   * bytes' worth more. The pool does not count what other transactions of the group pay.
+   * Returns the fee that a congested pool demands of each transaction itself, overestimated by at
+   * most the price of about 1,000 bytes. The pool does not count what other transactions of the
+   * group pay.
    */
   public List<Long> congestionFees() {
-    // A higher price gives a fee that no account can pay, and could overflow.
+    // Cap the price per byte to prevent an overflow. Even at the cap, no account can pay the fee.
     long price = Math.min(params.feePerByte(), 1L << 40);
     List<MsgpackMap> fields = fields();
     return IntStream.range(0, fields.size())

@@ -11,7 +11,10 @@ public final class LogicSignature implements Signer {
   /** The opcode budget that each transaction of a group adds for the group's logic signatures. */
   public static final int BUDGET_PER_TRANSACTION = 20_000;
 
-  /** The bytes of arguments, and of programs free of surcharge, that each transaction adds. */
+  /**
+   * The bytes that each transaction adds to two limits of its group: the size of all logic
+   * signatures' arguments, and the size of their programs that is free of surcharge.
+   */
   public static final int BYTES_PER_TRANSACTION = 1_000;
 
   private final Bytes program;
@@ -40,9 +43,10 @@ public final class LogicSignature implements Signer {
 
   /**
    * Returns a logic signature whose arguments, of at most 1,000 bytes, sign the transaction id.
-   * Simulation does not run it, because algod could broadcast a signed draft with its high fee.
+   * Simulations leave it out, because they offer a high fee, and algod could broadcast a signed
+   * transaction that it was given to simulate.
    *
-   * @param budget the most that the program costs
+   * @param budget the program's highest opcode cost
    */
   public static LogicSignature signing(
       Bytes program, int budget, Function<TransactionId, List<Bytes>> arguments) {
@@ -66,7 +70,10 @@ public final class LogicSignature implements Signer {
     return argumentBytes;
   }
 
-  /** Returns the budget that simulation does not measure. */
+  /**
+   * Returns the opcode budget to set aside for this program because simulations do not run it, or
+   * zero if they do.
+   */
   public int reservedBudget() {
     return reservedBudget;
   }

@@ -66,7 +66,10 @@ public record References(
                     .toValue());
   }
 
-  /** A box names its application by a position in this list, counted from 1. */
+  /**
+   * Returns the other applications that a call must list. A box reference names its application by
+   * a position in this list, counted from 1.
+   */
   private List<Long> foreignApplications(long called) {
     return Stream.concat(applications.stream(), boxes.stream().map(BoxReference::applicationId))
         .filter(id -> id != 0 && id != called)

@@ -3,7 +3,8 @@ package dev.mallard.chain.algorand.internal.transactions;
 import dev.mallard.chain.algorand.internal.codec.MsgpackMap;
 
 /**
- * Signs for an account that was rekeyed to another address. Algod checks that in simulation too.
+ * Signs for an account that was rekeyed to another address. Even an unsigned transaction names that
+ * address, because algod checks it in a simulation too.
  */
 record RekeyedSigner(Address address, Signer authorizer) implements Signer {
   /** The encoded size of the field that names the authorizer. */

@@ -105,14 +105,15 @@ public final class Transaction {
     return with(fields.withBytes("note", note));
   }
 
-  /** Excludes the sender's other transactions with this lease, until the last valid round. */
+  /**
+   * Sets a lease: once this transaction is confirmed, the sender's other transactions with the same
+   * lease are refused until its last valid round has passed.
+   */
   public Transaction withLease(Bytes32 lease) {
     return with(fields.withFixedBytes("lx", lease));
   }
 
-  /**
-   * Takes the lease that a name and its parameters identify, as {@link #withLease(Bytes32)} does.
-   */
+  /** Sets the hash of a name and its parameters as the lease. See {@link #withLease(Bytes32)}. */
   public Transaction withLease(String name, Bytes... parameters) {
     return withLease(Sha512t256.hash(name, parameters));
   }

@@ -9,7 +9,7 @@ import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
 import org.apache.tuweni.bytes.Bytes;
 
-/** An event that one of the three applications has logged. */
+/** An event that the Outbox, the Inbox or the StakeRegistry has logged. */
 public sealed interface AppEvent {
   /**
    * The Outbox has appended an entry.
@@ -21,7 +21,10 @@ public sealed interface AppEvent {
   /** A validator of another chain was paid, in microALGO. */
   record FeesPaid(RsmId chain, BridgeAddress key, long amount) implements AppEvent {}
 
-  /** The entries from {@code firstIndex} to {@code count} are accepted, and pending. */
+  /**
+   * The Inbox has accepted the entries from {@code firstIndex} to {@code count}, which wait for
+   * their execution.
+   */
   record Accepted(RsmId source, long firstIndex, long count, long sequence, Hash32 acc)
       implements AppEvent {}
 
@@ -29,7 +32,7 @@ public sealed interface AppEvent {
   record TableAdopted(RsmId source, long epoch) implements AppEvent {}
 
   /**
-   * An entry has its outcome.
+   * An accepted entry was settled: it was executed, has failed or has expired.
    *
    * @param reasonData empty unless the entry failed; the recipient may have chosen it
    */
@@ -65,31 +68,38 @@ public sealed interface AppEvent {
   record AnswerReceived(RsmId destination, long index, Outcome outcome, long entry)
       implements AppEvent {}
 
-  /** A system entry waits for a retry, or for a claim if it is a cancellation. */
+  /**
+   * An incoming entry was stored for later: an answer whose callback can be retried, or a payout's
+   * cancellation with which a refund can be claimed.
+   */
   record Kept(RsmId source, long index) implements AppEvent {}
 
   /** A key was registered, or its bond has grown to this stake. */
   record Bonded(BridgeAddress key, long stake) implements AppEvent {}
 
-  /** A key has left the list of candidates. */
+  /** A bridge key has left the candidates for the next validator set. */
   record Left(BridgeAddress key) implements AppEvent {}
 
-  /** A key has lost this stake. */
+  /** A bridge key was slashed by the given stake. */
   record Slashed(BridgeAddress key, long stake) implements AppEvent {}
 
   /** A new local validator set is in force. */
   record EpochBegun(long epoch, long validators, long totalStake) implements AppEvent {}
 
   /**
-   * An entry was kept without a box, because the reserve was empty ([AVM-5]).
+   * An incoming entry that waits for a retry or a refund claim got no box, because the Outbox's
+   * ALGO for such boxes had run out ([AVM-5]). It was pushed onto an overflow stack, of which the
+   * Outbox stores only a hash.
    *
    * @param below the hash of the stack before this entry
-   * @param belowRound the round in which the entry below it overflowed, or 0 if there is none
+   * @param belowRound the round in which the entry below was pushed, or 0 if there is none
    */
   record Overflowed(RsmId source, Hash32 entryHash, Hash32 below, long belowRound)
       implements AppEvent {
 
-    /** Returns the stack's hash while this entry is its top. */
+    /**
+     * Returns the hash that the Outbox stores for its overflow stack while this entry is on top.
+     */
     public Hash32 stackHash() {
       return PayloadHash.SHA_256.digest(
           Bytes.concatenate(

@@ -6,14 +6,16 @@ import dev.mallard.stake.RsmId;
 /**
  * The parameters of a deployment. Only the guardian can be changed later.
  *
- * @param noticeSeconds the notice before a remote validator set is replaced
- * @param windowRounds how long an accepted entry can be executed before it may be given up
+ * @param noticeSeconds how long the administrator must announce the replacement of a remote
+ *     validator set
+ * @param windowRounds how long an accepted entry has to be executed, after which any account may
+ *     settle it as failed
  */
 public record AppSettings(
     RsmId chain, Address guardian, long noticeSeconds, long windowRounds, RegistryRules rules) {
   /**
-   * Returns the fewest pages that a stream may have: one for each 25 rounds of the window, and one
-   * more.
+   * Returns the fewest {@link Page}s of storage for pending entries that a stream may have: one for
+   * each 25 rounds of {@code windowRounds}, and one more.
    */
   public long pagesMin() {
     return Math.ceilDiv(windowRounds, 25) + 1;

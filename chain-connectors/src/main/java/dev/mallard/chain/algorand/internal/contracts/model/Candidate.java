@@ -18,7 +18,8 @@ public record Candidate(
   static final AbiTuple LAYOUT = AbiTuple.of("(byte[20],uint64,uint64,uint64,uint64)");
 
   /**
-   * Decodes the list, which ascends by key. Unused rows are zeros, and every candidate has stake.
+   * Decodes the box of candidates, which are sorted by key. The list ends at the first row without
+   * stake, because unused rows are zeros and every candidate has stake.
    */
   public static List<Candidate> decodeAll(Bytes box) {
     int size = LAYOUT.headSize();

@@ -65,7 +65,7 @@ public final class CompiledApp {
         && deployed.clearStateProgram().equals(programs.clearState());
   }
 
-  /** Returns the message of the check at a position of the approval program. */
+  /** Returns the error message of the assertion at a program counter of the approval program. */
   public Optional<String> errorAt(int pc) {
     return Optional.ofNullable(errors.get(pc));
   }

@@ -6,8 +6,8 @@ import dev.mallard.stake.Hash32;
 import org.apache.tuweni.bytes.Bytes32;
 
 /**
- * The storage deposits that the applications require, in microALGO. They return any excess, except
- * for a bond, where it counts as stake.
+ * The storage deposits that the applications require, in microALGO. An application refunds any
+ * overpayment, except for a bond's deposit, where the excess counts as stake.
  */
 public final class Deposits {
   /** The minimum balance of an account. */
@@ -21,17 +21,23 @@ public final class Deposits {
   public static final long KEPT_ENTRY = box(1 + Hash32.HASH_BYTES);
   public static final long ACCUMULATOR = box(NAME_BYTES + Long.BYTES + Hash32.HASH_BYTES);
 
-  /** Pays for an outgoing stream's boxes, and for a reserve of 16 kept entries. */
+  /**
+   * The deposit for an outgoing stream's boxes, and in advance for 16 boxes of incoming entries
+   * that wait for a retry or a refund claim.
+   */
   public static final long STREAM =
       box(NAME_BYTES + StreamBox.LAYOUT.headSize())
           + box(NAME_BYTES + Long.BYTES * StoredTable.VALIDATORS_MAX)
           + 16 * KEPT_ENTRY;
 
-  /** Pays for a transfer's record, or for a slot for a delayed arrival. */
+  /**
+   * The deposit for the record of a sent transfer, or for the storage of one delayed payout of an
+   * incoming transfer.
+   */
   public static final long RECORD =
       box(1 + BridgeAddress.ADDRESS_BYTES + TransferBox.LAYOUT.headSize());
 
-  /** The most that binding another chain's TokenBridge can need. */
+  /** The largest deposit that registering another chain's TokenBridge can need. */
   public static final long PEER = ACCOUNT + box(NAME_BYTES + PeerBox.LAYOUT.headSize());
 
   /** The most that registering a token can need. */
@@ -43,7 +49,8 @@ public final class Deposits {
   private Deposits() {}
 
   /**
-   * Returns the deposit for an Inbox's first source. For later ones, {@link #ACCOUNT} is returned.
+   * Returns the deposit for connecting a source chain to the Inbox. It includes {@link #ACCOUNT},
+   * which only the first source needs, and which the Inbox refunds for later ones.
    */
   public static long source(long pages) {
     return ACCOUNT

@@ -6,8 +6,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The four programs of a release. Applications are immutable, so every released generation stays
- * served. Each has its own Outbox program, which identifies it.
+ * The programs of the four applications, as one release of Mallard shipped them. Deployed
+ * applications cannot be updated, so Mallard keeps supporting every released generation. The
+ * Outbox's program identifies the generation.
  *
  * @param name describes the programs in messages
  * @param weaknesses the known security weaknesses, one clause each, the most serious first

@@ -20,7 +20,9 @@ public record Origin(RsmId chain, BridgeAddress token) {
     return new Origin(new RsmId(bytes.getLong(0)), BridgeAddress.of(bytes.toArray(), Long.BYTES));
   }
 
-  /** Returns the form with which a transfer's payload begins. */
+  /**
+   * Returns the chain id followed by the token's address, which is how a transfer's payload begins.
+   */
   public Bytes bytes() {
     return Bytes.concatenate(Bytes.ofUnsignedLong(chain.value()), Bytes.wrap(token.toBytes()));
   }

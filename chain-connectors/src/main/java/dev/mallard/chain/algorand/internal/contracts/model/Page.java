@@ -10,10 +10,11 @@ import java.util.stream.LongStream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The Inbox's record of 64 consecutive indexes. It exists while any of them is pending ([AVM-3]).
+ * The Inbox's box for 64 consecutive entries of a stream. It exists while any of them is pending,
+ * that is, accepted but not yet executed or given up ([AVM-3]).
  *
- * @param dues for each index, the {@linkplain SourceBox#clock clock} value at which its window
- *     ends; 0 unless it is pending
+ * @param dues for each entry, the {@linkplain SourceBox#clock clock} value at which its time for
+ *     execution ends; 0 unless it is pending
  * @param digest the SHA-256 of {@link #hashes}; zeros until the page's last entry is accepted
  */
 public record Page(long number, List<Long> dues, Base base, Hash32 digest) {
@@ -55,7 +56,8 @@ public record Page(long number, List<Long> dues, Base base, Hash32 digest) {
   }
 
   /**
-   * Returns the clock value after which an entry may be given up, or 0 unless it is pending here.
+   * Returns the {@linkplain SourceBox#clock clock} value after which an entry may be settled
+   * without execution, or 0 unless it is pending in this page.
    */
   public long due(long index) {
     return index < firstIndex() || index > lastIndex() ? 0 : dues.get((int) (index - firstIndex()));
@@ -69,7 +71,10 @@ public record Page(long number, List<Long> dues, Base base, Hash32 digest) {
         .toList();
   }
 
-  /** Returns the hashes of a full page's entries after its base, which prove any pending one. */
+  /**
+   * Returns the concatenated hashes of a full page's entries, except those accepted before the page
+   * was created. A call passes them to prove an entry against {@link #digest}.
+   */
   public Bytes hashes(LongFunction<Hash32> entryHash) {
     return Bytes.concatenate(
         LongStream.rangeClosed(Math.max(firstIndex(), base.count() + 1), lastIndex())

@@ -6,11 +6,12 @@ import dev.mallard.stake.BridgeAddress;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The token bridge of another chain.
+ * What this chain's TokenBridge stores about the token bridge of another chain.
  *
- * @param arrivalGas the least gas that a transfer gets there
- * @param freeSlots how many more of its transfers can be delayed here
- * @param holdEnd the end of the last hold of its payouts, as in the Outbox; zero in 0.3.0
+ * @param arrivalGas the least gas that a transfer gets on that chain
+ * @param freeSlots for how many more delayed payouts of that chain's transfers storage is paid
+ * @param holdEnd when the administrator's last hold of that chain's payouts ends, which the Outbox
+ *     stores too; zero in release 0.3.0
  */
 public record PeerBox(BridgeAddress bridge, long arrivalGas, long freeSlots, long holdEnd) {
   static final AbiTuple LAYOUT = AbiTuple.of("(byte[20],uint64,uint64,uint64)");

@@ -8,9 +8,9 @@ import org.apache.tuweni.bytes.Bytes;
 /**
  * The StakeRegistry's permanent parameters. Amounts are in microALGO.
  *
- * @param tableSeconds the trusting period
+ * @param tableSeconds how long other chains trust a validator set
  * @param evidenceSeconds how long a bond stays slashable once no chain trusts its key
- * @param growthSeconds the time in which the allowance for new stake comes back; zero for no cap
+ * @param growthSeconds the time in which the cap on newly bonded stake refills; zero for no cap
  * @param stakeFloor the least total stake; zero for half of the first epoch's
  */
 public record RegistryRules(

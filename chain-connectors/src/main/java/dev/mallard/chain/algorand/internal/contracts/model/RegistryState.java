@@ -10,8 +10,9 @@ import org.apache.tuweni.bytes.Bytes;
  * @param epoch zero before the first epoch
  * @param listed the number of candidates
  * @param allowance how much stake may be newly bonded at once
- * @param pendingFloor what the floor becomes if the stake stays for 30 days from {@code
- *     pendingSince}. Both are zero in 0.3.0, whose floor rises at once
+ * @param pendingFloor the value to which {@code stakeFloor}, the least total stake of an epoch,
+ *     rises if the stake stays bonded for 30 days from {@code pendingSince}. These two fields are
+ *     zero in release 0.3.0, whose floor rises at once
  */
 public record RegistryState(
     long epoch,

@@ -7,12 +7,16 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A token's traffic with one chain, and its rate limit. Amounts are in the asset's smallest unit.
+ * The TokenBridge's balance and rate limit for one token and one other chain. Amounts are in the
+ * asset's smallest unit.
  *
- * @param available the most that can arrive: that chain's escrow, or a wrapped asset's reserve
+ * @param available the most that can arrive: the escrow for that chain, or a wrapped asset's
+ *     unissued supply
  * @param capacity the amount that may be paid at once, or zero for no limit
- * @param since when the levels were right, in seconds; zero if no limit was ever set or removed
- * @param queued the level of the bucket for long waits; empty in 0.3.0, which has only one bucket
+ * @param since the time at which {@code used} and {@code queued} were last updated, in seconds;
+ *     zero if no limit was ever set or removed
+ * @param queued the level of the limit's second leaky bucket, for payouts that wait over an hour;
+ *     empty in release 0.3.0, which has only {@code used}
  */
 public record RouteBox(
     BigInteger available,

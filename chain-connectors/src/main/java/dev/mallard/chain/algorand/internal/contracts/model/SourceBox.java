@@ -12,7 +12,7 @@ import org.apache.tuweni.bytes.Bytes;
  * @param count the number of accepted entries, of which {@code pending} are not yet settled
  * @param sequence the last bundle's number, {@linkplain #cappedSequence capped}
  * @param domain the EIP-712 domain of the stream's attestations
- * @param tableEnd the end of the trusting period
+ * @param tableEnd when the Inbox stops trusting the source's validator set
  * @param validators the size of the trusted set
  * @param stoppedRound the round at which a pause stopped the stream's clock, or 0 while it runs
  * @param pausedRounds the rounds of earlier pauses
@@ -39,7 +39,10 @@ public record SourceBox(
   /** The Inbox stores the hashes of this many of the newest entries. */
   public static final int RECENT_ENTRIES = 128;
 
-  /** The highest bundle number of an EVM Inbox, which no genuine stream reaches. */
+  /**
+   * The highest bundle number that an EVM Inbox can hold. Only a forged certificate can name such a
+   * high number.
+   */
   private static final long SEQUENCE_MAX = (1L << 40) - 1;
 
   static final AbiTuple LAYOUT =
@@ -79,12 +82,18 @@ public record SourceBox(
     return Long.compareUnsigned(unsigned, SEQUENCE_MAX) > 0 ? SEQUENCE_MAX : unsigned;
   }
 
-  /** Returns whether settling an entry needs the {@linkplain Page#hashes hashes of its page}. */
+  /**
+   * Returns whether an entry is too old for the Inbox to still store its hash. A call that settles
+   * it must then pass the {@linkplain Page#hashes hashes of its page} as proof.
+   */
   public boolean needsPageHashes(long index) {
     return index + RECENT_ENTRIES <= count;
   }
 
-  /** Returns the stream's clock for a call in the given round. It does not count paused rounds. */
+  /**
+   * Returns the stream's clock for a call in the given round: the round number minus the rounds for
+   * which the stream was paused. Entries' execution deadlines use this clock.
+   */
   public long clock(long round) {
     return (stoppedRound == 0 ? round : stoppedRound) - pausedRounds;
   }

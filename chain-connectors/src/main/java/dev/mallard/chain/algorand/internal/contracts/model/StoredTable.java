@@ -10,8 +10,8 @@ import org.apache.tuweni.bytes.Bytes;
 /**
  * A validator set in a box.
  *
- * @param end the last second of the trusting period that the set names; an Inbox may {@linkplain
- *     SourceBox#tableEnd shorten} it
+ * @param end the last second for which other chains may trust the set, as its update states; an
+ *     Inbox may {@linkplain SourceBox#tableEnd shorten} it
  */
 public record StoredTable(StakeTable table, long end) {
   /** The largest set that the applications can hash ([AVM-2]). */
@@ -35,7 +35,7 @@ public record StoredTable(StakeTable table, long end) {
     return new StoredTable(table, TableUpdate.end(update));
   }
 
-  /** Returns the payload of this set's update. */
+  /** Encodes this set as the payload of a validator set update. */
   public Bytes payload() {
     return TableUpdate.write(table, end);
   }

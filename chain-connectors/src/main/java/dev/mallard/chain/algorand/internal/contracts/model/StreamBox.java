@@ -11,23 +11,25 @@ import org.apache.tuweni.bytes.Bytes;
  * The Outbox's state of the stream to one chain. Times are in seconds, and amounts in microALGO.
  *
  * @param receipted the highest index that a receipt has covered
- * @param confirmedEpoch the newest local epoch that the other chain has adopted
+ * @param confirmedEpoch the newest local epoch whose validator set the other chain has confirmed
  * @param isAnnounced whether this chain has announced a replacement of the other's validator set
  * @param price microALGO for a million gas
  * @param held the fees that no receipt has credited yet
  * @param shared the fees that the other chain's validators share by stake, including {@code
  *     sharesPaid}
  * @param waiting the delivery fees that go to the next validator that delivers
- * @param reserve what pays for the boxes of kept entries ([AVM-5])
+ * @param reserve the balance that pays for the boxes of kept entries, which are incoming entries
+ *     that wait for a retry or a refund claim ([AVM-5])
  * @param segments how many complete segments of 500 messages lack a receipt
  * @param segmentEnds the last index of each of those, in 8 bytes, oldest first
  * @param tableEnd when the Inbox stops trusting the other chain's validator set
- * @param isRangeMoved whether {@code priceCentreMovedAt} is the time of a move, and not of the
- *     first price
- * @param hasTokens whether the TokenBridge has bound a peer there
- * @param lowestPrice the price of returning wrapped tokens under a notice
+ * @param isRangeMoved whether {@code priceCentreMovedAt} is the time at which the allowed price
+ *     range moved, and not the time of the first price
+ * @param hasTokens whether the TokenBridge has registered the other chain's token bridge
+ * @param lowestPrice the price for sending wrapped tokens back while a validator set's replacement
+ *     is announced
  * @param overflow the hash of the stack of kept entries that have no box, or zero
- * @param overflowRound the round in which the top of that stack overflowed
+ * @param overflowRound the round in which the top of that stack was pushed
  * @param confirmedEnd the end of the trusting period of the set of {@code confirmedEpoch}, after
  *     which deposits are refused; zero in 0.3.0, which has no such rule
  * @param holdEnd the end of the administrator's last hold of payouts; zero in 0.3.0, which has none
@@ -118,7 +120,10 @@ public record StreamBox(
         v.uint64(35));
   }
 
-  /** Returns when payouts resume, or last resumed, after both a pause and a hold. */
+  /**
+   * Returns the time from which neither the guardian's pause nor the administrator's hold stops
+   * payouts. It may be in the past.
+   */
   public long payoutsResumeAt() {
     return Math.max(pausedUntil, holdEnd);
   }

@@ -5,14 +5,18 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import org.apache.tuweni.bytes.Bytes;
 
-/** The 20-byte names of the TokenBridge's records ([AVM-6], [AVM-8]). */
+/**
+ * Computes the 20-byte names under which the TokenBridge stores sent transfers and waiting payouts
+ * ([AVM-6], [AVM-8]). The name of a sent transfer is called its ticket.
+ */
 public final class Tickets {
   private static final int PREFIX_BYTES = BridgeAddress.ADDRESS_BYTES - Long.BYTES;
 
   private Tickets() {}
 
   /**
-   * Returns the name of a sent transfer and of its refund. Its payload has it as refund address.
+   * Returns the ticket under which a sent transfer, and later its refund, is stored. The transfer's
+   * payload carries the ticket in place of a refund address.
    */
   public static BridgeAddress ofTransfer(Address sender, long nonce) {
     return join(prefixOf(sender), nonce);

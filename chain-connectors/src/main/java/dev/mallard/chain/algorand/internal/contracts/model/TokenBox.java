@@ -10,14 +10,17 @@ import org.apache.tuweni.bytes.Bytes;
  *
  * @param asset its asset, or 0 for ALGO
  * @param droppedDecimals how many more decimals the token has on its origin chain
- * @param required the least that the TokenBridge must hold: all routes' available amounts, and the
- *     funded payouts
+ * @param required the least that the TokenBridge must hold: the {@link RouteBox#available} amounts
+ *     of all chains, and the waiting payouts that were deducted from them
  */
 public record TokenBox(long asset, int droppedDecimals, BigInteger required) {
   static final AbiTuple LAYOUT = AbiTuple.of("(uint64,uint64,uint64)");
   public static final int DROPPED_DECIMALS_MAX = 38;
 
-  /** The total of every wrapped asset. The TokenBridge holds the part that is not issued. */
+  /**
+   * The total supply with which every wrapped asset is created. The TokenBridge holds the part that
+   * is not issued.
+   */
   public static final BigInteger WRAPPED_TOTAL =
       BigInteger.TWO.pow(Long.SIZE).subtract(BigInteger.ONE);
 

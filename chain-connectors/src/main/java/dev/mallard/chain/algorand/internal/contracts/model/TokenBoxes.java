@@ -13,10 +13,11 @@ import org.apache.tuweni.bytes.Bytes;
  * The boxes that an audit of tokens needs, all after one round.
  *
  * @param tokens the registered tokens, by the bytes of their {@link Origin}
- * @param routes by origin and the other chain
+ * @param routes the balances and rate limits, by the token's origin and the other chain
  * @param payouts the waiting payouts of all chains, by their keys
  * @param transfers the sent transfers to all chains, without those whose refund waits
- * @param kept the hashes of the entries that the Outbox keeps in boxes, of all chains
+ * @param kept the hashes of the incoming entries, of all chains, that wait in boxes for a retry or
+ *     a refund claim
  */
 public record TokenBoxes(
     Map<Bytes, TokenBox> tokens,
@@ -49,7 +50,10 @@ public record TokenBoxes(
         routes.get(Bytes.concatenate(origin.bytes(), Bytes.ofUnsignedLong(chain.value()))));
   }
 
-  /** Returns the origin addresses of one chain's tokens that have a route to a remote chain. */
+  /**
+   * Returns the addresses of the tokens from the chain {@code origin} that are registered for
+   * transfers with the chain {@code remote}.
+   */
   public List<BridgeAddress> registered(RsmId origin, RsmId remote) {
     return tokens.keySet().stream()
         .filter(key -> key.getLong(0) == origin.value())

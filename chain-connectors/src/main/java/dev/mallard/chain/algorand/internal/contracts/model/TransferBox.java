@@ -18,9 +18,9 @@ import org.bouncycastle.util.BigIntegers;
  * The record of a sent transfer, or a payout that waits ([AVM-7], [AVM-8]).
  *
  * @param chain the other chain
- * @param index the transfer's index: in the incoming stream for an arrival, else in the outgoing
- *     one
- * @param account the recipient of an arrival, or the owner of a refund
+ * @param index the transfer's index: in the incoming stream for a transfer to this chain, else in
+ *     the outgoing one
+ * @param account the recipient of an incoming transfer, or the owner of a refund
  * @param amount the amount in the asset's smallest unit
  * @param readyAt when the rate limit allows a payout, in seconds; zero if it need not wait
  * @param cause the hash of the incoming entry that caused the latest payout
@@ -47,7 +47,10 @@ public record TransferBox(
     REFUNDED,
     DELAYED_ARRIVAL,
     DELAYED_REFUND,
-    /** A refund whose amount is not yet taken from its route, which had too little. */
+    /**
+     * A waiting refund that the escrow, or a wrapped asset's unissued supply, was too low to cover.
+     * Its amount is not yet deducted from {@link RouteBox#available}.
+     */
     UNFUNDED_REFUND
   }
 
@@ -60,7 +63,7 @@ public record TransferBox(
   /**
    * Returns the waiting payout that this box holds.
    *
-   * @param name the box's name without the byte for its kind
+   * @param name the box's name without its one-byte prefix
    */
   public Payout payout(RsmId local, byte[] name) {
     return new Payout(

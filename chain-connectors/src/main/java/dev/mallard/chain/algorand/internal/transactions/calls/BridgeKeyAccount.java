@@ -17,7 +17,10 @@ public final class BridgeKeyAccount {
   private static final Bytes TEXT_PREFIX =
       Bytes.wrap("MallardTx".getBytes(StandardCharsets.US_ASCII));
 
-  /** The program recovers one key (2,000), and computes two hashes (130 each). */
+  /**
+   * The program's opcode budget. It recovers one public key, which costs 2,000, and computes two
+   * hashes, which cost 130 each.
+   */
   private static final int BUDGET = 2_300;
 
   private BridgeKeyAccount() {}

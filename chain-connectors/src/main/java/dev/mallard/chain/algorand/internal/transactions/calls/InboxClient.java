@@ -27,11 +27,11 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Builds the calls that accounts may make to an Inbox. A group that settles, retries or claims may
- * only call the Inbox, and so cannot hold a payment ([AVM-4]).
+ * Builds the calls that accounts may make to an Inbox. A group that executes, gives up or retries
+ * an entry, or claims a refund, may only call the Inbox, and so cannot hold a payment ([AVM-4]).
  */
 public record InboxClient(long id) {
-  /** The longest payload that a call can show. */
+  /** The longest payload that fits into an argument of an application call, in bytes. */
   public static final int ARGUMENT_BYTES_MAX = 4_094;
 
   /** The most entries that one delivery may have. */
@@ -39,7 +39,10 @@ public record InboxClient(long id) {
 
   private static final long GAS_PER_TRANSACTION = 10_000;
 
-  /** The gas of a system entry, which pays for an answer's callback, as on EVM chains. */
+  /**
+   * The gas allowed for an entry that the bridge itself sends. As on EVM chains, it pays for the
+   * callback that tells a sender its message's outcome.
+   */
   private static final long SYSTEM_GAS = 300_000;
 
   /**
@@ -78,7 +81,10 @@ public record InboxClient(long id) {
         sender, generation.inbox().programs(), CREATE.encode(outbox, windowRounds));
   }
 
-  /** Trusts a chain's first validator set, in the form of {@link TableUpdate#write}. */
+  /**
+   * Returns the calls that make the Inbox accept entries from a chain, and trust that chain's first
+   * validator set, encoded by {@link TableUpdate#write}.
+   */
   public List<Transaction> addSource(Signer admin, RsmId source, long pages, Bytes table) {
     return ADD_SOURCE.payAndCall(admin, id, Deposits.source(pages), source, pages, table);
   }
@@ -143,8 +149,8 @@ public record InboxClient(long id) {
   }
 
   /**
-   * Returns whether a call can show the entry's payload. If not, it can only be given up, after two
-   * windows.
+   * Returns whether the entry's payload fits into a call's argument. If not, the entry cannot be
+   * executed, and can only be given up after twice the usual time for execution.
    */
   public static boolean canShow(OutboxEntry entry) {
     return entry.payload().size() <= ARGUMENT_BYTES_MAX;
@@ -168,7 +174,10 @@ public record InboxClient(long id) {
     return settle(EXECUTE, sender, source, submitter, entry, pageHashes);
   }
 
-  /** Gives up an entry whose window has ended. The arguments are those of {@link #execute}. */
+  /**
+   * Returns a call that settles an entry without executing it, once its time for execution has
+   * ended. The arguments are those of {@link #execute}.
+   */
   public Transaction giveUp(
       Signer sender, RsmId source, BridgeAddress submitter, OutboxEntry entry, Bytes pageHashes) {
     return settle(GIVE_UP, sender, source, submitter, entry, pageHashes);
@@ -192,14 +201,19 @@ public record InboxClient(long id) {
         shown(entry));
   }
 
-  /** Executes a kept answer ([AVM-5]). */
+  /**
+   * Returns a call that retries an answer, the entry that reports a message's outcome, after the
+   * sender's callback has failed ([AVM-5]).
+   */
   public Transaction retry(Signer sender, RsmId source, OutboxEntry entry) {
     return RETRY.call(
         sender, id, source, entry.index(), EntryHeader.of(entry).fields(), shown(entry));
   }
 
   /**
-   * Settles a kept cancellation. The Outbox must have recorded the accumulator after {@code sent}.
+   * Returns a call that proves that this chain sent the entry which a stored cancellation names. A
+   * message's sender is then told that it failed, and an answer or a cancellation is sent again.
+   * The Outbox must have recorded the accumulator after {@code sent}.
    *
    * @param accBefore the accumulator before {@code sent}
    */
@@ -225,7 +239,10 @@ public record InboxClient(long id) {
     return RESUME.call(sender, id, chain);
   }
 
-  /** Replaces a source's validator set, once the notice has passed. */
+  /**
+   * Replaces a source's validator set. The administrator must have announced that, and the notice
+   * period must have passed.
+   */
   public Transaction renewTable(Signer admin, RsmId source, Bytes table) {
     return RENEW_TABLE.call(admin, id, source, table);
   }
@@ -238,7 +255,10 @@ public record InboxClient(long id) {
     return PAY_FEES.call(sender, id, source, key);
   }
 
-  /** Adds room for references, and the budget of this call and its inner calls, to any group. */
+  /**
+   * Returns a call without effect that any group may include. It adds capacity for references, and
+   * the opcode budget of itself and of its inner calls.
+   */
   public Transaction pad(Signer sender, int innerCalls) {
     return PAD.call(sender, id, innerCalls);
   }

@@ -16,14 +16,19 @@ import dev.mallard.stake.RsmId;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Builds the calls that accounts may make to an Outbox. A list holds a payment and its call. */
+/**
+ * Builds the calls that accounts may make to an Outbox. A method that returns a list returns a
+ * payment, followed by the call that it pays for.
+ */
 public record OutboxClient(long id) {
   /** The longest payload of a message in either direction. */
   public static final int PAYLOAD_BYTES_MAX = 3_000;
 
   /**
-   * Others send while a message is being signed, so it may come to end a segment ([AVM-5]). It then
-   * appends up to two system entries.
+   * The opcode budget that {@code send} gets beyond its simulated need. Other accounts may send
+   * after the simulation, so this message may turn out to complete a segment of 500 messages
+   * ([AVM-5]). The Outbox then appends up to two entries of its own, such as a request for a
+   * receipt.
    */
   public static final int SEND_SPARE_BUDGET = 1_700;
 
@@ -135,7 +140,8 @@ public record OutboxClient(long id) {
   }
 
   /**
-   * Pays at least the quote, and gets the change back. {@link #SEND} decodes the message's index.
+   * Returns the payment and the call that send a message. The payment must cover the quote, and the
+   * Outbox refunds the excess. {@link #SEND} decodes the message's index.
    */
   public List<Transaction> send(Signer sender, long microAlgos, Message message) {
     List<Transaction> paidCall =
@@ -157,7 +163,8 @@ public record OutboxClient(long id) {
   }
 
   /**
-   * Pays for the box of the entry that has overflowed last, so that it can be retried or claimed.
+   * Pays for a box for the top entry of the Outbox's overflow stack, which holds the entries that
+   * got no box. The entry can then be retried, or used to claim a refund.
    */
   public List<Transaction> restoreKept(Signer sender, AppEvent.Overflowed top) {
     return RESTORE_KEPT.payAndCall(
@@ -167,14 +174,17 @@ public record OutboxClient(long id) {
         List.of(top.source(), top.entryHash(), top.below(), top.belowRound()));
   }
 
-  /** Records a stream's current accumulator, for a claim or a report. */
+  /**
+   * Has the Outbox record a stream's current accumulator, which a refund claim or a slashing report
+   * needs as proof.
+   */
   public List<Transaction> noteAcc(Signer sender, RsmId destination) {
     return NOTE_ACC.payAndCall(sender, id, Deposits.ACCUMULATOR, destination);
   }
 
   /**
-   * Records the accumulator after {@code count} entries, from which up to 127 entry hashes lead to
-   * a recorded one.
+   * Has the Outbox record an earlier accumulator, the one after {@code count} entries. As proof, up
+   * to 127 entry hashes must lead from it to an accumulator that is already recorded.
    */
   public List<Transaction> noteFormerAcc(
       Signer sender, RsmId destination, long count, Hash32 acc, List<Hash32> entryHashes) {

@@ -18,7 +18,8 @@ import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Builds the calls that accounts may make to a StakeRegistry. A list holds a payment and its call.
+ * Builds the calls that accounts may make to a StakeRegistry. A method that returns a list returns
+ * a payment, followed by the call that it pays for.
  */
 public record RegistryClient(long id) {
   private static final AbiMethod CREATE =

@@ -16,7 +16,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Builds the calls that accounts may make to a TokenBridge. A list ends with its call. */
+/**
+ * Builds the calls that accounts may make to a TokenBridge. A method that returns a list returns
+ * the necessary payments, followed by the call.
+ */
 public record TokenClient(long id) {
 
   public static final AbiMethod SEND =
@@ -48,7 +51,7 @@ public record TokenClient(long id) {
    * @param recipient 20 bytes on an EVM chain, and 32 on another Algorand network
    * @param nonce a random number; a sender can use each once
    * @param deadline the latest time of arrival in seconds, or 0 for none
-   * @param extraGas gas beyond the peer's arrival gas
+   * @param extraGas gas beyond what every transfer to that destination gets
    */
   public record Transfer(
       long asset,
@@ -73,7 +76,10 @@ public record TokenClient(long id) {
     return Transaction.create(sender, generation.tokenBridge().programs(), CREATE.encode(outbox));
   }
 
-  /** Returns the account that holds the escrow and the reserves. */
+  /**
+   * Returns the TokenBridge's account, which holds the locked tokens and the unissued supply of
+   * wrapped assets.
+   */
   public Address address() {
     return Address.ofApplication(id);
   }
@@ -88,7 +94,7 @@ public record TokenClient(long id) {
     return SET_ARRIVAL_GAS.call(admin, id, chain, arrivalGas);
   }
 
-  /** Pays, permanently, for the storage of more delayed arrivals from a chain. */
+  /** Pays, permanently, for the storage of more delayed payouts of transfers from a chain. */
   public List<Transaction> addSlots(Signer sender, RsmId chain, long slots) {
     return ADD_SLOTS.payAndCall(
         sender, id, Math.multiplyExact(slots, Deposits.RECORD), chain, slots);
@@ -161,7 +167,7 @@ public record TokenClient(long id) {
     return CANCEL.call(admin, id, payout);
   }
 
-  /** Holds all payouts from a chain for 7 days, or renews the hold. */
+  /** Stops all payouts of transfers and refunds from a chain for 7 days, or renews such a hold. */
   public Transaction holdPayouts(Signer admin, RsmId chain) {
     return HOLD_PAYOUTS.call(admin, id, chain);
   }
@@ -170,7 +176,10 @@ public record TokenClient(long id) {
     return END_HOLD.call(guardian, id, chain);
   }
 
-  /** Refunds a transfer, given the kept entry by which the other chain has cancelled its payout. */
+  /**
+   * Refunds the sent transfer with the given ticket (record name). {@code cancellation} is the
+   * stored entry by which the other chain has cancelled the transfer's payout.
+   */
   public Transaction claim(Signer sender, BridgeAddress ticket, OutboxEntry cancellation) {
     return CLAIM.call(
         sender, id, ticket, cancellation.index(), EntryHeader.of(cancellation).fields());
