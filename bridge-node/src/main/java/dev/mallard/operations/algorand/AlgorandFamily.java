@@ -53,12 +53,16 @@ import org.apache.tuweni.bytes.Bytes32;
 
 /** The family of Algorand networks. */
 public final class AlgorandFamily implements Family {
-  /** The overhead of a failure's answer: its head, and an ABI-encoded reason. */
+  /**
+   * The bytes that an answer, the entry that reports a message's failure, needs besides the
+   * repeated payload: its fixed fields, and an ABI-encoded reason.
+   */
   private static final int ANSWER_BYTES = 32 + 100;
 
   /**
-   * An algod has no index: it serves one block for each request, and searches up to 1,000 blocks
-   * for a transaction. After a halt, each block's timestamp advances by at most 25 s.
+   * The limits on reading blocks. An algod has no index: it serves one block for each request, and
+   * searches up to 1,000 blocks for a transaction. After the network has halted, each block's
+   * timestamp catches up by at most 25 s.
    */
   private static final BlockRules BLOCKS =
       new BlockRules(
@@ -114,7 +118,10 @@ public final class AlgorandFamily implements Family {
     return AlgorandAccounts.of(AlgorandWallet.requireAddress(key));
   }
 
-  /** An account may have been rekeyed, so that another key signs for it. */
+  /**
+   * Reads the chain to see whether the key can sign for its account, because an Algorand account
+   * may have been rekeyed to another key.
+   */
   @Override
   public Optional<AccountAddress> controlledAccount(
       Chains chains, ChainDescriptor file, AccountKey key) throws IOException {
@@ -159,7 +166,11 @@ public final class AlgorandFamily implements Family {
     }
   }
 
-  /** Returns a failure as a mismatch, unless it says nothing about the deployment. */
+  /**
+   * Wraps a failure in a {@link MismatchException}, meaning a wrong deployment. A failed request to
+   * algod stays as it is, because it says nothing about the deployment, unless algod reports an
+   * object as not found.
+   */
   private static IOException classify(IOException failure) {
     boolean isUnavailable =
         failure instanceof AlgodException
@@ -168,7 +179,7 @@ public final class AlgorandFamily implements Family {
     return isUnavailable ? failure : new MismatchException(failure);
   }
 
-  /** The connector's live checks already test each algod. */
+  /** Returns no findings, because the connector's own health checks already test each algod. */
   @Override
   public List<Finding> checkEndpoints(NodeConfig.Chain chain) {
     return List.of();
@@ -207,7 +218,9 @@ public final class AlgorandFamily implements Family {
         : Optional.of("names a payout by its transfer's ID");
   }
 
-  /** The applications share one switch and one guardian. */
+  /**
+   * Returns all contracts, because Algorand's applications share one pause switch and one guardian.
+   */
   @Override
   public Set<Part> pausedWith(Set<Part> contracts) {
     return Set.of(Part.values());

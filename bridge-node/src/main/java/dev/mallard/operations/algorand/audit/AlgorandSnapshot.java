@@ -66,14 +66,20 @@ import org.apache.tuweni.bytes.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An Algorand network after one round. Only scans of boxes can read a past round, so it holds their
- * results in memory.
+ * The bridge's state on an Algorand network after one round, for an audit. Algod serves a past
+ * round only through listings of boxes, and only briefly, so the snapshot holds those boxes in
+ * memory.
  */
 public final class AlgorandSnapshot implements Snapshot {
-  /** How many blocks a check before a transfer reads for the last certificate. */
+  /**
+   * How many blocks the quick audit before a transfer searches for the Inbox's last certificate.
+   */
   private static final int QUICK_CERTIFICATE_ROUNDS = 32;
 
-  /** As many blocks as an ordinary algod keeps. */
+  /**
+   * How many blocks a full audit searches for the Inbox's last certificate: as many as an algod
+   * keeps by default.
+   */
   private static final int CERTIFICATE_ROUNDS = 1_000;
 
   private static final BigInteger STAKE_SCALE =
@@ -88,7 +94,8 @@ public final class AlgorandSnapshot implements Snapshot {
   private final @Nullable Tokens tokens;
 
   /**
-   * The part of the state that a check of the streams does not need ([AVM-6], [AVM-7], [AVM-8]).
+   * The TokenBridge's state, which is read only if the audit covers tokens as well as streams
+   * ([AVM-6], [AVM-7], [AVM-8]).
    *
    * @param sent the records of the transfers to the remote chain, by the id of their refund
    */
@@ -117,7 +124,7 @@ public final class AlgorandSnapshot implements Snapshot {
     this.tokens = bridge.isPresent() ? readTokens(bridge.get()) : null;
   }
 
-  /** Pins the newest round. */
+  /** Takes a snapshot at algod's newest round. */
   public static Snapshot pin(Deployment deployment, AlgorandChain chain, RsmId remote, Scope scope)
       throws IOException {
     Optional<TokenClient> bridge =
@@ -177,7 +184,7 @@ public final class AlgorandSnapshot implements Snapshot {
         .orElse(BundleEnd.START);
   }
 
-  /** Every block of Algorand is final. */
+  /** Returns true, because every block of Algorand is final. */
   @Override
   public boolean isCanonical() {
     return true;
@@ -193,7 +200,7 @@ public final class AlgorandSnapshot implements Snapshot {
     return streams.lastCertificate();
   }
 
-  /** Every block of Algorand is final. */
+  /** Finds no reorg, because every block of Algorand is final. */
   @Override
   public Lookup<StreamFault> findReorg(Snapshot destination) {
     return new Lookup.NotYet<>();
@@ -292,7 +299,10 @@ public final class AlgorandSnapshot implements Snapshot {
         : Optional.empty();
   }
 
-  /** Units that a holder has sent to the application without a call still count as issued. */
+  /**
+   * Reads the supply of a wrapped asset. Units that a holder has sent straight to the TokenBridge's
+   * account, without calling it, still count as issued.
+   */
   @Override
   public Optional<Supply> supply(BridgeAddress token) throws IOException {
     Origin origin = new Origin(remote, token);
@@ -350,7 +360,7 @@ public final class AlgorandSnapshot implements Snapshot {
         .contains(new KeccakAccumulator().entryHash(ends.outgoing().reverse(), answer));
   }
 
-  /** Algorand's Inbox cannot be rewound. */
+  /** Returns false, because Algorand's Inbox cannot be rewound to undo an entry. */
   @Override
   public boolean isVoid(Hash32 entry) {
     return false;
@@ -391,7 +401,10 @@ public final class AlgorandSnapshot implements Snapshot {
         chain.file().title());
   }
 
-  /** The Outbox names both roles for all applications. */
+  /**
+   * Returns the administrator and the guardian of each application. The Outbox stores these two
+   * roles for all of them.
+   */
   private List<AuditReport.Roles> roles() throws IOException {
     BridgeReader.Globals globals = chain.reader().globals();
     Address admin = globals.admin();
@@ -409,20 +422,25 @@ public final class AlgorandSnapshot implements Snapshot {
   }
 
   /**
-   * Reads what the TokenBridge holds. Algod serves balances only for its newest round, so each is
-   * compared with the amount that the boxes require after that same round. Transfers do not change
-   * the difference, which therefore also applies to a slightly older snapshot.
+   * Reads the TokenBridge's balances for a snapshot. Algod serves balances only for its newest
+   * round, so each is compared with the amount that the TokenBridge owes after that same round.
+   * Transfers do not change this surplus or shortfall, so it also applies to the slightly older
+   * snapshot.
    */
   record Reserves(AlgorandChain chain, TokenClient bridge) {
     /**
-     * One asset, in its own unit.
+     * The TokenBridge's holding of one asset, in the asset's own unit.
      *
-     * @param balance for ALGO, without the minimum balance and the deposits of free slots
+     * @param balance for ALGO, without the minimum balance and the prepaid storage for delayed
+     *     payouts
      * @param asset empty for ALGO, and for a destroyed asset
      */
     record Reserve(BigInteger balance, boolean isFrozen, Optional<Asset> asset) {}
 
-    /** Returns the reserve that corresponds to a snapshot of a token's box. */
+    /**
+     * Returns the TokenBridge's holding of a token as of the snapshot from which {@code token} was
+     * read.
+     */
     Reserve of(Origin origin, TokenBox token) throws IOException {
       return chain.inOneRound(() -> {
         Holding held =
@@ -452,7 +470,10 @@ public final class AlgorandSnapshot implements Snapshot {
           /* isFrozen= */ false);
     }
 
-    /** The TokenBridge never opts out, and a holding outlives its asset. */
+    /**
+     * Returns the error for a holding that algod did not return. It must exist: the TokenBridge
+     * never opts out of an asset, and a holding remains even if its asset is destroyed.
+     */
     private IOException missing(TokenBox token) {
       return new IOException(
           "algod at "

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** An Algorand network's ends of two streams, after one round. */
+/** The state of an Algorand network's Outbox and Inbox for one remote chain, after one round. */
 final class AlgorandStreams {
   private static final Duration SCAN_TIMEOUT = Duration.ofMinutes(10);
 
@@ -91,8 +91,8 @@ final class AlgorandStreams {
   }
 
   /**
-   * The Inbox neither stores nor logs a bundle header's hash, so it is read from the call's
-   * arguments.
+   * Finds the last certificate that the Inbox accepted. The Inbox neither stores nor logs the hash
+   * of its bundle header, so that is read from the arguments of the call in a recent block.
    */
   Lookup<Certified> lastCertificate() throws IOException {
     if (inbox.isEmpty() || inbox.get().count() == 0) {
@@ -121,7 +121,9 @@ final class AlgorandStreams {
   }
 
   /**
-   * Lists the kept entries that have no box, by following their stack through the blocks ([AVM-5]).
+   * Lists the incoming entries that wait for a retry or a refund claim, but got no box. They form a
+   * stack of which the Outbox stores only a hash, so this follows the stack's logs back through the
+   * blocks ([AVM-5]).
    */
   List<OpenItem> overflowed() throws IOException {
     List<OpenItem> items = new ArrayList<>();

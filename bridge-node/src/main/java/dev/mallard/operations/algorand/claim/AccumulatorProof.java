@@ -15,8 +15,9 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Has the Outbox record its accumulator at an entry, working back from the current one. The batches
- * have fixed boundaries, so an interrupted proof resumes.
+ * Proves to the Outbox that it sent an entry, by having it record the stream's accumulator at that
+ * entry. The proof works back from the current accumulator, in batches of entry hashes. The batches
+ * have fixed boundaries, so that an interrupted proof can resume.
  */
 record AccumulatorProof(Claimant claimant, EntryLog outgoing, MessageId id) {
   private static final int BATCH_ENTRIES = 127;
@@ -36,7 +37,10 @@ record AccumulatorProof(Claimant claimant, EntryLog outgoing, MessageId id) {
         Work.later(this::prove));
   }
 
-  /** Starts from the lowest recorded batch boundary, or else records the current count first. */
+  /**
+   * Plans the batches, starting from the lowest batch boundary whose accumulator the Outbox has
+   * recorded. If there is none, the Outbox first records its current accumulator.
+   */
   private Work prove() throws IOException {
     long before = count();
     OptionalLong boundary = firstRecorded(id.index(), before, BATCH_ENTRIES);

@@ -24,13 +24,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The payouts that wait in Algorand's TokenBridge ([AVM-8]). A transfer has at most one, so its ID
- * names it.
+ * Lists, releases and cancels the payouts that wait in Algorand's TokenBridge ([AVM-8]). A transfer
+ * has at most one waiting payout, so users name a payout by its transfer's ID.
  */
 public record AlgorandPayouts(Claimant claimant) {
   private static final String GONE = "it has just been paid or cancelled";
 
-  /** A payout's name does not show its remote chain, so all are read unless a transfer is named. */
+  /**
+   * Returns the selected waiting payouts. To select by remote chain, it must read every payout's
+   * box, because not all box names show that chain.
+   */
   public List<Payout> waiting(Payout.Selection selection) throws IOException {
     if (selection.transfer().isPresent()) {
       return named(selection.transfer().get());
@@ -52,10 +55,11 @@ public record AlgorandPayouts(Claimant claimant) {
         : new ReleaseCheck(claimant, box.get()).obstacle(receiver(payout, to));
   }
 
-  /** Plans to release payouts that have no obstacle. */
+  /** Plans the release of payouts for which {@link #obstacle} has found no obstacle. */
   public Plan planRelease(List<Payout> payouts, Optional<String> to) throws IOException {
     List<Step> steps = new ArrayList<>();
-    // An unfunded refund goes last, because it ends the plan if the rate limit delays it.
+    // A refund that the escrow could not cover enters the rate limit only at its release. If the
+    // limit then delays it, the plan stops, so such refunds go last.
     List<Step> last = new ArrayList<>();
     for (Payout payout : payouts) {
       List<Step> part = isUnfunded(payout) ? last : steps;
@@ -85,11 +89,15 @@ public record AlgorandPayouts(Claimant claimant) {
     Step step =
         step("cancel", payout, receiver(payout, Optional.empty()), claimant.group(List.of(call)))
             .permanent("a cancelled payout cannot be released");
-    // The file of a guarded step cannot be discarded, so an unusable one could outlast the hold.
+    // An exported step is left unguarded, so that its file can be discarded. Otherwise an unusable
+    // file could block the cancellation until the hold of payouts has ended.
     return claimant.plan(List.of(claimant.wallet().isExported() ? step.unguarded() : step));
   }
 
-  /** The step is never skipped: a payout that is gone may have been paid as well as cancelled. */
+  /**
+   * Returns the step that releases or cancels a payout. It is never skipped as done, because a
+   * missing box does not show whether the payout was paid or cancelled.
+   */
   private Step step(String verb, Payout payout, Address receiver, Work work) {
     String amount = TokenText.amount(claimant.deployment(), payout.token(), payout.amount());
     return new Step(
@@ -112,7 +120,8 @@ public record AlgorandPayouts(Claimant claimant) {
   private static void requirePaid(Payout payout, TokenClient bridge, ExecutedTransaction result)
       throws IOException {
     for (TokenEvent event : TokenEvent.of(bridge, result)) {
-      // A refund that had no funds enters the rate limit only now.
+      // A refund that the escrow could not cover earlier enters the rate limit only with this
+      // release, and so may be delayed instead of paid.
       if (event instanceof TokenEvent.Delayed delayed) {
         throw new IOException(
             "payout "
@@ -124,7 +133,10 @@ public record AlgorandPayouts(Claimant claimant) {
     }
   }
 
-  /** Returns a transfer's arrival or refund, if it waits. */
+  /**
+   * Returns a transfer's waiting payout: to its recipient if the transfer is incoming, and
+   * otherwise its refund.
+   */
   private List<Payout> named(MessageId id) throws IOException {
     boolean isArrival = id.stream().destination().equals(claimant.chain().id());
     List<Payout> candidates =

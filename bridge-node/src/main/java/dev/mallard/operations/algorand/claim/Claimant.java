@@ -29,7 +29,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
-/** A deployment, and the account that pays for claims and releases there. Reads need no account. */
+/**
+ * A deployment, and the account that pays there for claiming refunds and releasing delayed payouts.
+ * The account may be absent if the caller only reads.
+ */
 public record Claimant(
     Deployment deployment,
     AlgorandChain chain,
@@ -75,7 +78,10 @@ public record Claimant(
         : Optional.empty();
   }
 
-  /** Describes why no claim or retry can refund a transfer to a chain now, if so ([AVM-8]). */
+  /**
+   * Returns why a transfer to the remote chain cannot be refunded at present: that chain's
+   * validator set has expired, or the bridge is paused ([AVM-8]).
+   */
   Optional<String> refundObstacle(RsmId remote) throws IOException {
     Instant end = Instant.ofEpochSecond(stream(remote).tableEnd());
     if (chain.time().isAfter(end)
@@ -104,7 +110,10 @@ public record Claimant(
         : Optional.empty();
   }
 
-  /** Reads the transfers that the key has sent from their records, which need no block. */
+  /**
+   * Returns the transfers that the paying account has sent. They are read from the TokenBridge's
+   * permanent records, so pruned blocks do not matter.
+   */
   public List<TransferEntry> ownTransfers() throws IOException {
 
     Bytes prefix = Tickets.prefixOf(wallet().address());

@@ -30,8 +30,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The answers and cancellations from one chain that wait for a retry or a claim ([AVM-5]). Algorand
- * stores only their hashes.
+ * The incoming entries from one chain that Algorand keeps for later ([AVM-5]): answers whose
+ * callback waits for a retry, and cancellations of payouts, with which a refund can be claimed.
+ * Algorand stores only their hashes.
  */
 public final class KeptEntries {
   private static final long RESTORE_FEE = 2_000;
@@ -49,7 +50,10 @@ public final class KeptEntries {
     this.remote = remote;
   }
 
-  /** Returns the kept entries that the other chain has really sent, newest first. */
+  /**
+   * Returns the entries that wait for a retry or a claim, newest first. It finds them by their
+   * hashes in the other chain's log, and so omits forged ones.
+   */
   List<LoggedEntry> find(EntryLog incoming) throws IOException {
     Set<Hash32> hashes = new HashSet<>(stack().entryHashes());
     stack.gap().ifPresent(this::noteGap);
@@ -64,8 +68,8 @@ public final class KeptEntries {
           incoming.newest(
               Long.MAX_VALUE,
               entry -> {
-                // With too many boxes to list, each entry's own box is read, so that a flood hides
-                // no claim.
+                // If the boxes were too many to list, each entry's own box is looked up, so that a
+                // flood of boxes cannot hide a refund that is due.
                 if (hashes.remove(entry.hash()) || (boxes.hasMore() && hasBox(entry))) {
                   found.add(entry);
                 }
@@ -82,7 +86,10 @@ public final class KeptEntries {
     return List.copyOf(gaps);
   }
 
-  /** Returns the retry of the response to an outgoing message, if it is kept. */
+  /**
+   * Plans to pass an outgoing message's response to its sender again, or returns empty if no such
+   * response waits for a retry.
+   */
   public Optional<Retry> response(MessageId message, EntryLog incoming) throws IOException {
 
     Optional<LoggedEntry> response =
@@ -98,7 +105,9 @@ public final class KeptEntries {
         : Optional.of(retry(message, response.get(), _ -> {}));
   }
 
-  /** Plans the retry of an answer. */
+  /**
+   * Plans to run the callback again that tells a message's sender the outcome in {@code answer}.
+   */
   Retry retry(MessageId message, LoggedEntry answer, Consumer<ExecutedTransaction> onDone)
       throws IOException {
     String name = Retry.responseName(message, answer.id());
@@ -122,7 +131,8 @@ public final class KeptEntries {
   }
 
   /**
-   * Returns the step that gives an entry a box. It is complete unless the entry is on the stack.
+   * Returns the step that pays for an entry's box, which a retry or a claim needs. The step has
+   * nothing to do unless the entry is on the {@link OverflowStack}.
    */
   Step restoring(LoggedEntry kept) throws IOException {
     int count = stack().downTo(kept.hash()).size();
@@ -145,8 +155,8 @@ public final class KeptEntries {
   }
 
   /**
-   * Returns the step whose call uses up a kept entry. It also succeeds if another account has done
-   * that.
+   * Returns the step that sends a retry or a claim, which deletes the stored entry. The step also
+   * succeeds if another account has done that first.
    */
   Step settling(
       String description,

@@ -31,8 +31,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Turns the entries that are kept from one chain into claims and retries ([DLV-6], [AVM-7]). An
- * instance is used once.
+ * Plans the refund claims and retries that are open on Algorand, from the cancellations and answers
+ * of one chain that it has stored ([DLV-6], [AVM-7]). An instance is used once.
  */
 public final class OpenClaims {
   private final Claimant claimant;
@@ -42,7 +42,10 @@ public final class OpenClaims {
   private final KeptEntries kept;
   private final List<Claimable> found = new ArrayList<>();
 
-  /** The cancellations whose subject is not identified yet, by that subject's hash. */
+  /**
+   * The stored cancellations, by the hash of the outgoing entry that each cancels. One is removed
+   * when it has been matched with that entry.
+   */
   private final Map<Hash32, LoggedEntry> cancellations = new LinkedHashMap<>();
 
   public OpenClaims(Claimant claimant, ClaimStreams streams, Optional<TransferEntry> only) {
@@ -76,7 +79,10 @@ public final class OpenClaims {
     return found;
   }
 
-  /** Another application's callback is not run unasked, because it can be expensive. */
+  /**
+   * Adds the retry of an answer to the TokenBridge, which refunds a transfer. An answer to another
+   * application is only reported, because its callback can be expensive.
+   */
   private void addAnswer(LoggedEntry entry, AnswerPayload answer) throws IOException {
     MessageId id = new MessageId(outgoing, answer.index());
     if (!answer.sender().equals(claimant.bridge())) {
@@ -114,7 +120,8 @@ public final class OpenClaims {
   }
 
   /**
-   * Identifies the other subjects: transfers of other senders, and the entries whose refund was
+   * Searches the outgoing log for the entries that the remaining cancellations name. These are
+   * other senders' transfers, and answers or cancellations whose refund the other chain has
    * cancelled.
    */
   private void addFromLog() throws IOException {
@@ -173,7 +180,9 @@ public final class OpenClaims {
   }
 
   /**
-   * Checks the whole proof first, because the other chain's copies of the entries may be forged.
+   * Adds the claim that sends a cancelled answer or cancellation again. It first checks the entries
+   * of the proof against the Outbox's accumulator, because they may come from the other chain,
+   * which may have accepted forged ones.
    */
   private void addResend(LoggedEntry subject) throws IOException {
     StreamBox stream = claimant.stream(streams.remote());

@@ -10,14 +10,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The kept entries that have no box, from the top down, as far as algod has their blocks ([AVM-5]).
+ * The incoming entries that wait for a retry or a refund claim, but got no box because the Outbox's
+ * ALGO for boxes had run out ([AVM-5]). They form a stack, which is read from the top down, as far
+ * as algod has the blocks with their logs.
  *
  * @param gap why the rest of the stack cannot be read
  */
 record OverflowStack(List<AppEvent.Overflowed> entries, Optional<String> gap) {
   static final int DEPTH_MAX = 4_096;
 
-  /** The events of a deployment. */
+  /** Supplies the events that a deployment's applications have logged. */
   @FunctionalInterface
   interface Events {
     /** Returns the events of a round, or empty if its block is pruned. */
@@ -63,8 +65,8 @@ record OverflowStack(List<AppEvent.Overflowed> entries, Optional<String> gap) {
   }
 
   /**
-   * Returns the entries to restore, in order, to reach the given one; none if it is not on the
-   * stack.
+   * Returns the entries from the top down to the given one, which must be given boxes in this
+   * order. Returns none if that entry is not on the stack.
    */
   List<AppEvent.Overflowed> downTo(Hash32 entryHash) {
     return entries.subList(0, entryHashes().indexOf(entryHash) + 1);

@@ -91,7 +91,8 @@ record ReleaseCheck(Claimant claimant, TransferBox payout) {
       Account account = reader().account(receiver);
       BigInteger missing =
           BigInteger.valueOf(Math.max(account.minBalance(), Deposits.ACCOUNT) - account.amount());
-      // The top-up must reach the minimum balance without the payout, or algod refuses it too.
+      // The advice names the whole missing amount, without subtracting the payout. Algod would
+      // refuse a smaller top-up too, because it leaves the account below its minimum balance.
       return missing.compareTo(payout.amount()) > 0
           ? Optional.of(
               "would stay below its minimum balance: send it " + AlgorandChain.ALGO.exact(missing))

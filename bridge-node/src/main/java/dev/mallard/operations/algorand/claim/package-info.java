@@ -1,4 +1,6 @@
-/** Claims, waiting payouts and retries on Algorand. */
+/**
+ * Claims refunds, releases or cancels delayed payouts, and retries failed callbacks on Algorand.
+ */
 @NullMarked
 package dev.mallard.operations.algorand.claim;
 

@@ -51,8 +51,8 @@ public record AlgodEndpoint(
   }
 
   /**
-   * Connects to the network of a file. Does not check the applications, so that an unfinished
-   * deployment's payer can be funded.
+   * Connects to the network that a chain file describes. Does not check the applications, so that
+   * the account that pays for an unfinished deployment can still be funded.
    */
   public static AlgodEndpoint of(AlgorandChainFile file) throws IOException {
     AlgodEndpoint node;
@@ -101,7 +101,10 @@ public record AlgodEndpoint(
     return new BridgeReader(algod, apps);
   }
 
-  /** Reads the applications that an administrator has created, to find those with the settings. */
+  /**
+   * Reads the applications that an administrator has created, to find those of an interrupted
+   * deployment with the given settings.
+   */
   public CreatedApps createdBy(Address admin, AppSettings settings) throws IOException {
     return new CreatedApps(inventory.createdBy(admin), admin, settings);
   }
@@ -129,7 +132,8 @@ public record AlgodEndpoint(
   }
 
   /**
-   * Returns the microALGO that a group without inner transactions pays, locks and spends on fees.
+   * Returns the microALGO that a group without inner transactions needs: its payments, what it adds
+   * to the minimum balance, and its fees.
    */
   public static long cost(List<Transaction> calls, TransactionParams params) {
     Group group = new Group(calls, params);
@@ -138,7 +142,10 @@ public record AlgodEndpoint(
         + calls.stream().mapToLong(Transaction::balanceNeeded).sum();
   }
 
-  /** Returns the microALGO that an account lacks for its minimum balance, as a new one does. */
+  /**
+   * Returns the microALGO by which an account is below its minimum balance, as an unfunded account
+   * is.
+   */
   public long shortfall(Address address) throws AlgodException {
     Account account = algod.account(address);
     return Math.max(0, account.minBalance() - account.amount());

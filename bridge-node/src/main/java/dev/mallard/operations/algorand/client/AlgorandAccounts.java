@@ -28,7 +28,10 @@ public final class AlgorandAccounts {
     return AlgorandChain.ALGO.exact(BigInteger.valueOf(microAlgos));
   }
 
-  /** Returns a user's amount as a number to which fees and deposits can be added safely. */
+  /**
+   * Converts an amount that a user gave to a {@code long}. It fails above the total supply of ALGO,
+   * so that adding fees and deposits cannot overflow.
+   */
   public static long withinSupply(BigInteger microAlgos) throws IOException {
     if (microAlgos.compareTo(BigInteger.valueOf(SUPPLY)) > 0) {
       throw new IOException(

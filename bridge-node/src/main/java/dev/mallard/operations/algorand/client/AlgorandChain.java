@@ -54,7 +54,10 @@ public record AlgorandChain(AlgorandChainFile file, Algod algod) {
     return unverified(file, Access.COMMAND).verified();
   }
 
-  /** Creates the client that suits the access, without sending a request. */
+  /**
+   * Creates an instance without sending a request. Its algod client has a short timeout if it
+   * serves REST clients, and otherwise retries as a command needs.
+   */
   public static AlgorandChain unverified(AlgorandChainFile file, Access access) {
     return new AlgorandChain(file, client(file.rpc(), access));
   }
@@ -113,8 +116,8 @@ public record AlgorandChain(AlgorandChainFile file, Algod algod) {
   }
 
   /**
-   * Fails unless the account is the administrator. The error gives the call, for an administrator
-   * that is an application.
+   * Fails unless the account is the administrator. The error spells out the call, in case the
+   * administrator is an application that must make it.
    */
   public void requireAdmin(Address account, long application, String call) throws IOException {
     Address admin = reader().globals().admin();
@@ -207,7 +210,10 @@ public record AlgorandChain(AlgorandChainFile file, Algod algod) {
     return new RoundReader(new BoxScan(file.rpc()), apps(), round);
   }
 
-  /** Repeats reads, which choose their round, if algod drops that round's state before they end. */
+  /**
+   * Runs reads that must all see one round, and starts them again if algod drops that round's state
+   * before they end. Each attempt of {@code read} must choose its round afresh.
+   */
   public <T> T inOneRound(ReadLimit.Read<T> read) throws IOException {
     for (int attempt = 1; ; attempt++) {
       try {

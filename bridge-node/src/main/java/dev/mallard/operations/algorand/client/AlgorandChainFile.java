@@ -77,8 +77,8 @@ public record AlgorandChainFile(
   }
 
   /**
-   * Describes a node's own chain, once for each of its algods. The list is empty for another
-   * family.
+   * Returns a chain file for each algod that a node has configured for its own chain. The list is
+   * empty if that chain is not an Algorand network.
    */
   public static List<AlgorandChainFile> of(NodeConfig.Chain chain) {
     return AlgorandProvider.optionsOf(chain.familyConfig()).stream()
@@ -145,7 +145,10 @@ public record AlgorandChainFile(
     return AlgorandProvider.FAMILY;
   }
 
-  /** Algorand's wallets only sign, so the web UI calls algod itself. */
+  /**
+   * Returns the public URL of algod. Algorand's wallets only sign and forward no requests, so the
+   * web UI calls algod itself.
+   */
   @Override
   public Optional<URI> browserRpc() {
     return Optional.of(publicRpc());

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * A call to one of the bridge's applications. There is no council, so it is either open or done.
+ * An administrative call to one of the bridge's applications. Algorand has no council contract in
+ * which validators vote on such calls, so the change is never a proposal: it is either open or
+ * done.
  *
  * @param needsAdmin whether only the administrator may make it
  */

@@ -23,7 +23,10 @@ import java.util.Optional;
  */
 public record AlgorandGroup(AlgorandWallet from, Optional<BridgeApps> apps, Content content)
     implements Dispatch.Sendable<AlgorandGroup.Result> {
-  /** How long a payment stays valid. Its outcome is certain afterwards. */
+  /**
+   * The number of rounds for which a payment stays valid. After them, it has either executed or
+   * never will.
+   */
   private static final int PAYMENT_VALID_ROUNDS = 50;
 
   /** The transactions of a group. */
@@ -33,9 +36,11 @@ public record AlgorandGroup(AlgorandWallet from, Optional<BridgeApps> apps, Cont
   public record Calls(List<Transaction> calls) implements Content {}
 
   /**
-   * Transactions that pay again if they are sent again. The user knows them by the last one.
+   * Transactions that move funds, and would do so twice if they were built and sent again. The last
+   * one's id identifies the group to the user.
    *
-   * @param ticket the ticket of the transfer that they send, which outlives their block
+   * @param ticket for a token transfer, the name of its permanent record in the TokenBridge, by
+   *     which it can be found even after its block is pruned
    */
   public record Payment(List<Transaction> calls, Optional<String> ticket) implements Content {}
 
@@ -49,7 +54,10 @@ public record AlgorandGroup(AlgorandWallet from, Optional<BridgeApps> apps, Cont
    */
   public record Result(Reference reference, List<ExecutedTransaction> transactions) {}
 
-  /** What the user needs to find a group. */
+  /**
+   * What the user needs to look up a sent group: a transaction id, the last valid round, and for a
+   * token transfer the name of its record.
+   */
   public record Reference(TransactionId id, long lastValid, Optional<String> ticket) {
     /** Returns the failure of a payment whose outcome is not known. */
     public IOException unconfirmed(AlgodException cause) {
@@ -83,7 +91,7 @@ public record AlgorandGroup(AlgorandWallet from, Optional<BridgeApps> apps, Cont
     return new GroupDispatch(this);
   }
 
-  /** Builds a group for its only attempt. */
+  /** Builds the group for the executor, which sends it in a single attempt without retries. */
   private static final class GroupDispatch
       implements Dispatch<AlgorandTransactions.Unsigned, Result> {
     private final AlgorandGroup planned;
@@ -130,7 +138,10 @@ public record AlgorandGroup(AlgorandWallet from, Optional<BridgeApps> apps, Cont
       return unsigned;
     }
 
-    /** Names a group by the planned call with the given position. */
+    /**
+     * Returns the unsigned group, and records the id of the planned call at position {@code call}
+     * as the id that identifies the group.
+     */
     private AlgorandTransactions.Unsigned unsigned(Ready ready, int call, Optional<String> ticket) {
       firstCall = ready.firstCall();
       int main = firstCall + call;
@@ -173,7 +184,8 @@ public record AlgorandGroup(AlgorandWallet from, Optional<BridgeApps> apps, Cont
       if (reference.isEmpty()) {
         throw failure; // Nothing was built, so nothing was sent.
       }
-      // Even a payment that this algod has dropped may be in another node's pool.
+      // A payment is reported as unconfirmed, not as failed: even if this algod has dropped it,
+      // another algod's pool may still hold it.
       if (planned.content() instanceof Payment && failure instanceof AlgodException unknown) {
         throw reference.get().unconfirmed(unknown);
       }

@@ -20,7 +20,10 @@ public final class AlgorandTexts {
       "Algorand's registry takes no authorizations, because only bonded ALGO counts: the owner"
           + " joins with `mallard validator join --bond ALGO --key OWNER.json`";
 
-  /** An address has 58 characters, and an EVM address has 42. */
+  /**
+   * A pattern for text that is meant as an Algorand address, which has 58 characters. It is too
+   * long for an EVM address, which has 42.
+   */
   private static final String ADDRESS = "[A-Za-z0-9]{48,}";
 
   public static final FamilyTexts ALL =

@@ -26,11 +26,12 @@ import org.apache.tuweni.bytes.Bytes;
  * Signs, sends and looks up a wallet's transaction groups. A recorded group is only ever sent again
  * as the same bytes, which the network executes at most once.
  *
- * <p>If algod rejects a group, another node's pool may still hold it. A labelled group, which would
- * do harm if its step ran twice, therefore stays open until it expires. The exception is a group
- * other than a payment whose lease another group has taken. A group without a label counts as
- * dropped, and its step is planned again from the chain's state. For such a step, the contract or a
- * lease refuses a second execution, or that execution costs only fees and at most one box deposit.
+ * <p>If algod rejects a group, another node's pool may still hold it. A group has a label if
+ * running its step twice would do harm, and such a group therefore counts as pending until it
+ * expires. The exception is a group, other than a payment, that was rejected because another group
+ * holds the same Algorand lease. A rejected group without a label counts as dropped, and its step
+ * is planned again from the chain's state. For such a step, the contract or a lease refuses a
+ * second execution, or that execution costs only fees and at most one box deposit.
  */
 final class AlgorandTransactions implements TransactionPort<AlgorandTransactions.Unsigned> {
   private final AlgorandWallet wallet;
@@ -42,7 +43,7 @@ final class AlgorandTransactions implements TransactionPort<AlgorandTransactions
    * A built group.
    *
    * @param main the position of the transaction whose id names the group
-   * @param ticket the ticket of the transfer that it sends, which outlives its block
+   * @param ticket for a token transfer, the name of its permanent record in the TokenBridge
    */
   record Unsigned(Group group, int main, Optional<String> ticket) {}
 
@@ -142,8 +143,9 @@ final class AlgorandTransactions implements TransactionPort<AlgorandTransactions
       results = algod.sendAndWait(group).stream().map(PendingTransaction::transaction).toList();
       return transaction.with(Status.EXECUTED);
     } catch (AlgodException failure) {
-      // Even a group that this algod has refused or dropped may be in another node's pool. If
-      // a rival holds its lease, that rival takes the step, and this group must not be sent later.
+      // Even a group that this algod has refused may be in another algod's pool, so a labelled
+      // group stays pending. But if another group holds its lease, that group performs the step,
+      // and this one must not be sent later.
       if (failure instanceof AlgodException.Rejected
           && (transaction.label().isEmpty() || hasLostLease(transaction, failure))) {
         throw new TransactionPort.Dropped(failure);
@@ -180,20 +182,25 @@ final class AlgorandTransactions implements TransactionPort<AlgorandTransactions
     if (round < firstValid(transaction.signed())) {
       return transaction.with(Status.UNKNOWN);
     }
-    // An export is searched for all the same, because its execution can complete the command.
+    // An expired group without a label needs no search, because the chain's state shows whether its
+    // step is done. An exported group is searched for all the same, because its execution can
+    // complete the command.
     if (transaction.label().isEmpty()
         && !wallet.isExported()
         && round >= transaction.signed().slot()) {
       return transaction.with(Status.LAPSED);
     }
-    // Blocks are final, so an execution that was seen needs no history.
+    // Blocks are final, so a group that was once seen executed is not searched for again.
     return transaction.status() == Status.EXECUTED
         ? transaction
         : transaction.with(
             search(TransactionId.parse(transaction.id()), transaction.signed(), round));
   }
 
-  /** A group is dropped only if it has expired, and every block that could hold it was read. */
+  /**
+   * Looks for a group in algod's pool and in the blocks of its valid rounds. It counts as dropped
+   * only if it has expired, and all those blocks could be read.
+   */
   private Status search(TransactionId id, SignedTransaction signed, long lastRound)
       throws AlgodException {
     boolean isExpired = lastRound >= signed.slot();
@@ -206,10 +213,10 @@ final class AlgorandTransactions implements TransactionPort<AlgorandTransactions
         return Status.POOLED;
       }
     } catch (AlgodException.NotFound forgotten) {
-      // Algod remembers only recent transactions, so the blocks decide.
+      // Algod finds only recent transactions by their id, so the blocks are searched below.
     }
     Status afterExpiry = Status.DROPPED;
-    // The first valid round was already complete when the group was built.
+    // The search skips the first valid round, whose block already existed when the group was built.
     for (long round = firstValid(signed) + 1;
         round <= Math.min(lastRound, signed.slot());
         round++) {

@@ -37,8 +37,8 @@ import org.apache.tuweni.bytes.Bytes32;
  * An account that signs only for the network with the given genesis hash.
  *
  * @param maySendUnrecorded whether its key is an {@link UnrecordedKey}
- * @param history what the command's runs have sent from it, once it is {@linkplain #resolving
- *     resolved}
+ * @param history what earlier runs of the command have sent from it; empty until {@link #resolving}
+ *     has read that
  */
 public record AlgorandWallet(
     Algod algod,
@@ -46,14 +46,19 @@ public record AlgorandWallet(
     Signer signer,
     boolean maySendUnrecorded,
     AccountHistory history) {
-  /** Stands for a key without an Algorand account. It has no role, and its plans fail. */
+  /**
+   * The placeholder signer for a key that has no Algorand account. Its address holds no role, and
+   * plans that it should pay for fail.
+   */
   private static final Signer NO_ACCOUNT =
       new KeylessSigner(new Address(Sha512t256.hash("no account")));
 
   private static final String NO_ACCOUNT_REASON =
       "--account names an EVM account, which cannot sign on Algorand";
 
-  /** Creates a wallet that must not send without a record. */
+  /**
+   * Creates a wallet that sends only through a command's executor, which records each transaction.
+   */
   public AlgorandWallet(Algod algod, Bytes32 genesisHash, Signer signer) {
     this(algod, genesisHash, signer, /* maySendUnrecorded= */ false, AccountHistory.none());
   }
@@ -89,7 +94,10 @@ public record AlgorandWallet(
     };
   }
 
-  /** Resolves the command's earlier runs, and returns this wallet with their history. */
+  /**
+   * Finishes the pending transactions that interrupted runs of the command have sent from this
+   * account, and returns this wallet with their history.
+   */
   public AlgorandWallet resolving(EarlierRuns earlier) throws IOException {
     AccountHistory sent = earlier.resolve(new AlgorandTransactions(this));
     return new AlgorandWallet(algod, genesisHash, signer, maySendUnrecorded, sent);
@@ -100,7 +108,10 @@ public record AlgorandWallet(
     return !isReadOnly() && signer.authorizer() instanceof KeylessSigner;
   }
 
-  /** Returns this wallet, with the authorizer that the chain names if no key was given. */
+  /**
+   * Returns this wallet unchanged, unless its transactions are exported unsigned. Then it reads
+   * from the chain which address signs for the account, which may have been rekeyed.
+   */
   public AlgorandWallet withAuthorizer() throws IOException {
     if (!isExported()) {
       return this;
@@ -125,7 +136,8 @@ public record AlgorandWallet(
   }
 
   /**
-   * Returns the planner of this account's groups. Only calls of the bridge can get filler calls.
+   * Returns the planner of this account's groups. It can add calls for more opcode budget and
+   * references only if the bridge's applications are given, because those are calls of the Inbox.
    */
   GroupPlanner planner(Optional<BridgeApps> apps) {
     return apps.map(called -> new BridgeCaller(algod, called).planner(signer))

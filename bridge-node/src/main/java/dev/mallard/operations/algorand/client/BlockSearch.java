@@ -20,12 +20,18 @@ import java.util.function.Predicate;
  * it reads whole blocks, outwards from the likeliest round.
  */
 record BlockSearch(RsmId chain, Blocks blocks, long first, long last, InstantSource clock) {
-  /** Enough for two of the longest windows on each side of the first block that is read. */
+  /**
+   * The most blocks that one search reads. On each side of its first block, that covers twice the
+   * longest time that an accepted entry can have for its execution.
+   */
   static final int BLOCKS_MAX = 8_000;
 
   static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  /** Short, because a user is waiting, and a lower bound on the age is enough. */
+  /**
+   * The time limit of {@link #age}. It is short because a user is waiting, and a lower bound on the
+   * age is enough.
+   */
   private static final Duration AGE_TIMEOUT = Duration.ofSeconds(15);
 
   /** The blocks of one algod. */
@@ -45,8 +51,10 @@ record BlockSearch(RsmId chain, Blocks blocks, long first, long last, InstantSou
    * goes backwards, so an event whose block is pruned or out of reach is older than every block
    * that was read, and gets the age of the oldest of them.
    *
-   * @param isBrief whether to settle for a lower bound of at least {@code ageMin} after a second
-   * @throws IOException also if those blocks are too young to tell
+   * @param isBrief whether to stop after a second if the event is already known to be at least
+   *     {@code ageMin} old
+   * @throws IOException also if the event is not found, and the blocks that were read cover less
+   *     than {@code ageMin}
    */
   Optional<Duration> age(Predicate<Block> hasEvent, Duration ageMin, boolean isBrief)
       throws IOException {

@@ -27,7 +27,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes32;
 
-/** Finds an event that the applications' state shows to have happened. */
+/**
+ * Searches past blocks for an event of the bridge's applications. Callers first check in the
+ * applications' state that the event has happened.
+ */
 public record EventSearch(AlgorandChain chain) {
   /** Finds the event that sent an entry, and returns what {@code read} makes of it. */
   public <T> Lookup<T> sent(
@@ -61,10 +64,14 @@ public record EventSearch(AlgorandChain chain) {
         : Optional.empty();
   }
 
-  /** Searches a stream that has entries backwards, and fails at a block that cannot be read. */
+  /**
+   * Returns the newest sent entry that matches, by searching the blocks backwards. The stream must
+   * have entries. Fails if the search reaches a block that it cannot read.
+   */
   public Optional<LoggedEntry> newestSent(StreamId stream, Predicate<LoggedEntry> match)
       throws IOException {
-    // The search ends with a list of the match, or with an empty list at the stream's first entry.
+    // The search ends at the first match, which it returns as a list of one. Without a match, it
+    // ends at the stream's first entry with an empty list.
     Lookup<List<LoggedEntry>> end =
         newest(event -> {
           if (!(event instanceof AppEvent.Sent sent)
@@ -82,7 +89,8 @@ public record EventSearch(AlgorandChain chain) {
   }
 
   /**
-   * Passes sent entries and their rounds to a reader, newest first; returns whether it took one.
+   * Passes the sent entries and their rounds to {@code reader}, newest first, until it returns
+   * true. Returns whether it did.
    */
   public boolean readSent(RsmId destination, BiPredicate<OutboxEntry, Long> reader)
       throws IOException {
@@ -99,7 +107,7 @@ public record EventSearch(AlgorandChain chain) {
         .isPresent();
   }
 
-  /** Finds the delivery after which the Inbox had an accumulator. */
+  /** Finds the delivery that brought the Inbox's accumulator for a source to the given value. */
   public Optional<RawDelivery> delivery(RsmId source, Hash32 acc) throws IOException {
     Optional<ChainLocation> found =
         find(
@@ -119,7 +127,7 @@ public record EventSearch(AlgorandChain chain) {
     return Optional.of(new RawDelivery(round, id, chain.algod().rawBlock(round).toHexString()));
   }
 
-  /** Finds the outcome of a settled entry. */
+  /** Finds the outcome of an incoming entry that the Inbox has already executed or given up. */
   public Lookup<Arrival> settled(MessageId id, Optional<Instant> near) throws IOException {
     return find(
         near,
@@ -197,7 +205,7 @@ public record EventSearch(AlgorandChain chain) {
     return Optional.empty();
   }
 
-  /** Searches forwards from a round, and returns the first block's match. */
+  /** Searches the blocks forwards from a round, and returns the first result of {@code match}. */
   public <T> Lookup<T> from(long round, Function<Block, Optional<T>> match) throws IOException {
     long last = chain.algod().status().lastRound();
     return new BlockSearch(chain.id(), chain::block, round, last, InstantSource.system())

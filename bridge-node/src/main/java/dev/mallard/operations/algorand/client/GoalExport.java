@@ -22,16 +22,18 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Writes one unsigned group as a {@code goal clerk} file. Its ids do not depend on the signatures,
- * so the network executes the file at most once, and it is looked up like a signed group.
+ * Writes one unsigned group as a file for Algorand's tool {@code goal clerk}. Transaction ids do
+ * not depend on the signatures, so the network executes the file at most once, and Mallard can look
+ * it up like a group that it signed.
  */
 record GoalExport(AlgorandTransactions port, AlgorandWallet wallet)
     implements ExportPort<AlgorandTransactions.Unsigned> {
-  /** Slightly above the public networks' average. */
+  /** The assumed duration of a round, slightly above the public networks' average. */
   private static final Duration ROUND = Duration.ofSeconds(3);
 
   /**
-   * About a month. A file can block its command until it expires, so a mistyped round must fail.
+   * How far in the future a file's first valid round may be: about a month. An exported file can
+   * block its command until it expires, so a mistyped round must be refused.
    */
   private static final long LEAD_ROUNDS_MAX = 1_000_000;
 
@@ -44,7 +46,8 @@ record GoalExport(AlgorandTransactions port, AlgorandWallet wallet)
       throw new Refusal(
           "--export is not possible, because the group also has logic signatures, which goal's signing would break: any funded account can send it with --key or --signer");
     }
-    // The lease also excludes a file from another machine, in shared rounds.
+    // A payment gets a lease. If the same payment is also exported on another machine, the two
+    // files then exclude each other in the rounds in which both are valid.
     payment.ifPresent(name ->
         members.set(
             unsigned.main(), members.get(unsigned.main()).withLease("Mallard export " + name)));
@@ -58,7 +61,7 @@ record GoalExport(AlgorandTransactions port, AlgorandWallet wallet)
         List.of(id),
         unsigned.ticket().orElse(id),
         Map.of(
-            // A search begins after this round.
+            // A later look-up searches the blocks after this round.
             "firstValid",
             Long.toString(Math.max(now, first - 1)),
             "window",
@@ -79,7 +82,8 @@ record GoalExport(AlgorandTransactions port, AlgorandWallet wallet)
   }
 
   /**
-   * The window never begins in the past, where an equal group may have executed with the same ids.
+   * Returns the parameters with the file's valid rounds. They never begin in the past, because an
+   * equal group may already have executed there with the same transaction ids.
    */
   private static TransactionParams window(TransactionParams now, ExportRequest request)
       throws Refusal {
@@ -116,7 +120,10 @@ record GoalExport(AlgorandTransactions port, AlgorandWallet wallet)
     return Boolean.parseBoolean(prepared.get("spends"));
   }
 
-  /** Algod simulates one group, and the next one's references depend on its effect. */
+  /**
+   * Allows only one group in a file. Algod simulates one group at a time, and the references that
+   * the next group needs depend on this one's effect.
+   */
   @Override
   public boolean fits(List<TransactionRecord> batch) {
     return batch.size() == 1;
@@ -130,7 +137,8 @@ record GoalExport(AlgorandTransactions port, AlgorandWallet wallet)
       return exported.with(Status.MISSING);
     }
     TransactionRecord found = port.lookUp(exported);
-    // Without a label, the chain's state shows whether the step is done.
+    // Algod cannot tell whether the file has executed. For a step without a label that does not
+    // matter, because the chain's state shows whether the step is done.
     return found.status() == Status.UNKNOWN && found.label().isEmpty()
         ? found.with(Status.LAPSED)
         : found;

@@ -16,16 +16,19 @@ import java.util.regex.Pattern;
  * Plans a step's group so that it takes effect once, even if the group of a killed or concurrent
  * run is still in a pool.
  *
- * <p>All groups of a step have the same lease, and expire at the next multiple of 1,000 rounds. Two
- * groups with the same expiry exclude each other by the lease. A group with an earlier expiry is
- * already in a block or has expired when this class checks whether the step is done.
+ * <p>All groups of a step have the same Algorand lease, and expire at the next multiple of 1,000
+ * rounds. Two groups with the same expiry exclude each other by the lease. A group with an earlier
+ * expiry is already in a block or has expired when this class checks whether the step is done.
  *
  * @param apps the applications that the group calls; empty if it creates one
  */
 public record LeasedGroup(AlgodEndpoint node, AlgorandWallet admin, Optional<BridgeApps> apps) {
   private static final int ATTEMPTS = 10;
 
-  /** Matches the refusals of a group that has a competitor, or has expired. */
+  /**
+   * Matches algod's refusals of a group that has expired, or whose step another group has already
+   * taken or is taking.
+   */
   private static final Pattern TEMPORARY =
       Pattern.compile("overlapping lease|already in ledger|txn dead|group expired");
 
@@ -42,7 +45,8 @@ public record LeasedGroup(AlgodEndpoint node, AlgorandWallet admin, Optional<Bri
   }
 
   /**
-   * Returns the work after which the step is done.
+   * Returns the work that sends the step's group, and tries again after a conflict, until the step
+   * is done.
    *
    * @param step a text that is equal in all runs that take this step, from which the lease is
    *     derived
@@ -59,7 +63,8 @@ public record LeasedGroup(AlgodEndpoint node, AlgorandWallet admin, Optional<Bri
 
   private Work attempt(int attempt, String step, Step.Check isDone, Calls calls)
       throws IOException {
-    // The state must be read after the round.
+    // Read the round before `isDone`, so that the check sees the effect of every group that expired
+    // before this round.
     TransactionParams params = aligned(node.params());
     if (isDone.holds()) {
       return Work.none();

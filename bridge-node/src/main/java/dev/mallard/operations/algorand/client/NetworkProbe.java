@@ -27,7 +27,10 @@ import org.apache.tuweni.bytes.Bytes;
 
 /** Checks whether an Algorand network can be bridged. It needs no account, and sends nothing. */
 public record NetworkProbe(AlgodEndpoint node) {
-  /** A call of the Inbox can have several arguments of this size. */
+  /**
+   * The size of each argument of the trial transaction. A call of the Inbox can have several
+   * arguments of this size.
+   */
   private static final int ARGUMENT_BYTES = 4_096;
 
   private static final int ARGUMENTS = 4;
@@ -106,9 +109,9 @@ public record NetworkProbe(AlgodEndpoint node) {
 
   /**
    * Returns why the network refuses a transaction with the bridge's AVM version, largest program
-   * and longest arguments. Algod checks these before the balance, so a failure to pay the fee shows
-   * that they have passed. No account can afford the fee, so funding the sender does not change the
-   * result.
+   * and longest arguments. The simulated transaction offers a fee that no account can afford. Algod
+   * checks the balance last, so a failure to pay shows that the other checks have passed, and
+   * funding the sender does not change the result.
    */
   private Optional<String> missingFeature(TransactionParams params) throws AlgodException {
     Programs largest =

@@ -47,7 +47,8 @@ public record Trial(
   }
 
   /**
-   * Returns whether the calls pass, but cost more than that many transactions without congestion.
+   * Returns whether the calls pass, but need a higher fee than the given number of plain
+   * transactions. A congested pool's surcharge does not count.
    */
   public boolean exceeds(long transactions) {
     return plan instanceof Plan.Ready ready && ready.usageFee() > transactions * params.minFee();

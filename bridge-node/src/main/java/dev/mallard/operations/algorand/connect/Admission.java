@@ -30,20 +30,24 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Plans an Algorand network's first epoch. Only keys that the administrator admits take part, so a
- * key that registers after the review cannot join.
+ * Plans an Algorand network's first validator set. Only bridge keys that the administrator admits
+ * take part, so a key that registers after the administrator has reviewed the list cannot slip in.
  */
 public record Admission(AlgorandChain chain) {
   private static final int BONDS_MAX = 10_000;
 
-  /** How many keys one group admits. The rest of the group is left for references and budget. */
+  /**
+   * How many keys one transaction group admits. The group's other places are left for calls that
+   * add references and opcode budget.
+   */
   private static final int GROUP_KEYS = 8;
 
   /**
-   * Reads the candidates, and plans their admission.
+   * Reads the bonded keys, and selects those that the first validator set would have.
    *
-   * @param named the only keys to admit, or empty to consider every bond. Until it is admitted, a
-   *     bond can be withdrawn at once, so others can flood or change the full list for only fees
+   * @param named the only keys to admit, or empty to consider every bond. Naming keys guards
+   *     against third parties, who can flood or change the list of all bonds for only fees, because
+   *     a bond can be withdrawn at once until it is admitted
    */
   public Candidates candidates(Set<BridgeAddress> excluded, Set<BridgeAddress> named)
       throws IOException {
@@ -71,7 +75,10 @@ public record Admission(AlgorandChain chain) {
     return setup.plan(candidates.all().isEmpty() ? List.of() : steps(setup, candidates));
   }
 
-  /** Gives the places to the largest bonds that are not excluded, as later epochs do. */
+  /**
+   * Fills the validator set's places with the largest bonds that are not excluded, as later epochs
+   * do, and marks all other bonds as excluded.
+   */
   static List<Candidate> select(
       Map<BridgeAddress, Bond> bonds, Set<BridgeAddress> excluded, long places) {
     List<Map.Entry<BridgeAddress, Bond>> ranked = new ArrayList<>(bonds.entrySet());
@@ -126,8 +133,9 @@ public record Admission(AlgorandChain chain) {
             Deposits.table(count),
             this::hasEpoch,
             registry.activate(admin, count, candidates.totalStake().longValueExact()));
-    // A bond can be replaced until it is admitted. After that it can only grow or leave, which the
-    // registry detects from the count and the total stake.
+    // An owner can replace its bond until it is admitted, so the admitted stakes are compared with
+    // the reviewed ones. After admission a bond can only grow or leave, which the registry itself
+    // detects from the count and the total stake.
     Work verified = activation.work().after(() -> candidates.requireUnchanged(admittedStakes()));
     steps.add(
         activation.with(activation.isDone(), verified).permanent(PermanentEffects.FIRST_EPOCH));

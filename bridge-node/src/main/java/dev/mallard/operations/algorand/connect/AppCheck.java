@@ -18,7 +18,10 @@ import java.util.List;
 public final class AppCheck {
   private AppCheck() {}
 
-  /** {@link AlgorandChain#connect} has already verified the network and the programs. */
+  /**
+   * Reports an unfinished deployment, programs with known weaknesses, and unsafe settings. {@link
+   * AlgorandChain#connect} has already verified the network and the programs' identity.
+   */
   public static List<Finding> run(AlgorandChain chain) throws IOException {
     String part = "contracts of chain " + chain.id();
     String title = "contracts of " + chain.file().label();

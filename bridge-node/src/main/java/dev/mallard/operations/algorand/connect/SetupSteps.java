@@ -9,7 +9,10 @@ import java.util.List;
 
 /** Builds the steps by which an administrator connects an Algorand network. */
 public record SetupSteps(AlgorandChain chain, AlgorandWallet wallet) {
-  /** An estimate of a group's fees in microALGO, with the opcode budget for the largest set. */
+  /**
+   * An estimate of a group's fees in microALGO, including the calls that add opcode budget for the
+   * largest validator set.
+   */
   private static final long GROUP_FEES = 50_000;
 
   /** Returns a step that sends the calls as one group, with a deposit in microALGO. */

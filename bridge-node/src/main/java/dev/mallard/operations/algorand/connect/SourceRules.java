@@ -25,10 +25,16 @@ public final class SourceRules {
   private static final int PAGE_ENTRIES = 64;
   private static final int PAGES_MAX = 63;
 
-  /** The fewest pages that a new stream gets. Pages bound its throughput. */
+  /**
+   * The fewest pages, boxes for 64 pending entries each, that a new stream gets in the Inbox. Their
+   * number bounds the stream's throughput.
+   */
   private static final int PAGES_USUAL = 16;
 
-  /** A window grows by one round for each 16 pending entries ([AVM-4]). */
+  /**
+   * The rounds that a full page of 64 pending entries adds to the time for an entry's execution,
+   * which grows by one round for each 16 pending entries ([AVM-4]).
+   */
   private static final int WINDOW_ROUNDS_PER_PAGE = PAGE_ENTRIES / 16;
 
   private static final int ROUND_SECONDS = 3;
@@ -55,7 +61,11 @@ public final class SourceRules {
     return List.copyOf(rules.findings);
   }
 
-  /** The Inbox demands every payload of an Outbox whose address is an application's ([AVM-4]). */
+  /**
+   * Refuses an Outbox on another kind of chain whose address looks like an Algorand application's.
+   * The Inbox assumes that every payload of such an Outbox fits into a call, and so could never
+   * discard an oversized message ([AVM-4]).
+   */
   private void checkOutbox(ChainDescriptor source) {
     if (!source.family().equals(AlgorandProvider.FAMILY)
         && ShortAddresses.applicationId(source.outbox()).isPresent()) {
@@ -120,15 +130,17 @@ public final class SourceRules {
   }
 
   /**
-   * Returns enough pages for a validator set update to arrive in time behind the source's longest
-   * backlog, even if a sender occupies each page for two windows ([AVM-3]).
+   * Returns how many pages, boxes for 64 pending entries each, the Inbox needs for a source. They
+   * must let a validator set update arrive in time behind the source's longest backlog, even if a
+   * failing message occupies each page for twice the time allowed for execution ([AVM-3]).
    *
-   * @throws IOException if the most pages are too few
+   * @throws IOException if even the maximum number of pages is too few
    */
   public static long pages(SourceLimits source, AppSettings local) throws IOException {
     long seconds = 0;
     for (long pages = Math.max(local.pagesMin(), PAGES_USUAL); pages <= PAGES_MAX; pages++) {
-      // A delivery can touch two pages, so one page may stay unused.
+      // Count one page less, because a delivery can span two pages, so that the last free page may
+      // stay unused.
       long passes = Math.ceilDiv(source.backlog().messagesMax(), (pages - 1) * PAGE_ENTRIES);
       seconds =
           passes * (2 * local.windowRounds() + pages * WINDOW_ROUNDS_PER_PAGE) * ROUND_SECONDS;

@@ -34,9 +34,9 @@ import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Has the Inbox accept a stream's certificates up to a target message, and settles the entries
- * ([AVM-3]). Acceptance starts an entry's window, so it also executes the later entries of the
- * target's bundle.
+ * Delivers a stream from a user's account up to a target message: the Inbox accepts the entries,
+ * which are then executed or given up ([AVM-3]). An accepted entry can fail if it is not executed
+ * in time, so this also executes the entries after the target in its bundle.
  */
 public final class AlgorandDelivery {
   private static final long MIN_FEE = 1_000;
@@ -63,7 +63,10 @@ public final class AlgorandDelivery {
     this.settlement = new EntrySettlement(chain, payer, order);
   }
 
-  /** Returns a plan after which the target has its outcome. */
+  /**
+   * Returns a plan after which the target message has been executed, or recorded as failed or
+   * expired.
+   */
   public Plan plan() throws IOException {
     SourceBox start = accepted.inbox();
     requireOpen(start);
@@ -72,8 +75,8 @@ public final class AlgorandDelivery {
     long count = start.count();
     long sequence = start.sequence();
     while (count < target.index()) {
-      // Only the first group can be simulated now. A balance that is too low is reported with the
-      // plan.
+      // Only the first delivery can be simulated now, because later ones depend on it. With too low
+      // a balance even that is skipped, and the shortage is reported with the plan.
       Optional<Acceptance> first =
           count == start.count() && payer.spendable() >= ACCEPT_MICROALGOS
               ? acceptance(start)
@@ -119,7 +122,8 @@ public final class AlgorandDelivery {
     if (inbox.count() <= tried) {
       return deliverNext(inbox);
     }
-    // Entries that another account has accepted meanwhile are settled from their pages.
+    // Some entries are accepted but not yet tried, for example because another account has
+    // delivered them. The Inbox's record of pending entries shows which to execute.
     List<Work> parts = new ArrayList<>();
     for (PageEntries page : pending(inbox)) {
       parts.add(settlement.settle(page.entries(), page.hashes()));
@@ -128,7 +132,10 @@ public final class AlgorandDelivery {
     return new Work.Sequence(parts);
   }
 
-  /** Plans to accept and settle one delivery, and then to go on. */
+  /**
+   * Plans the Inbox's acceptance of the next delivery, the execution of its entries, and then the
+   * rest of the work.
+   */
   private Work deliverNext(SourceBox inbox) throws IOException {
     Work again = Work.later(() -> deliverAfter(inbox.count()));
     Optional<Acceptance> next = acceptance(inbox);
@@ -180,7 +187,8 @@ public final class AlgorandDelivery {
     SelfDelivery.requireEpoch(delivery, set.epoch().number());
     Trial trial =
         Trial.of(chain, payer, chain.apps().inbox().accept(payer.signer(), delivery, set, outbox));
-    // The Inbox checks its pages after the certificate, so this refusal is not the node's fault.
+    // The Inbox checks its capacity for pending entries only after the certificate. So this refusal
+    // does not count against the bridge node that served the bundles.
     Optional<String> refusal =
         trial.refusal().filter(why -> !why.endsWith("too many entries are pending"));
     if (refusal.isPresent()) {
@@ -200,7 +208,10 @@ public final class AlgorandDelivery {
             .delivery();
   }
 
-  /** Fetches the pending entries up to the target. Only the target's own page is required. */
+  /**
+   * Fetches the accepted but unexecuted entries up to the target from bridge nodes. Entries that no
+   * node can supply are left pending, unless they share the target's {@link Page}.
+   */
   private List<PageEntries> pending(SourceBox inbox) throws IOException {
     List<PageEntries> found = new ArrayList<>();
     for (Page page : accepted.pages(inbox, target.index())) {

@@ -25,8 +25,9 @@ import java.util.stream.Gatherers;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Executes pending entries, and gives up those that still fail after their window ([AVM-4]). As a
- * node does, it pays for other senders' entries only what their gas limits cover.
+ * Executes entries that the Inbox has accepted, and gives up those that still fail after their time
+ * for execution has ended ([AVM-4]). Like a bridge node, it pays for entries other than the target
+ * only what their gas limits cover.
  */
 final class EntrySettlement {
   private static final int GROUP_ENTRIES = 8;
@@ -47,7 +48,10 @@ final class EntrySettlement {
     this.pending = new PendingEntries(chain, source);
   }
 
-  /** Returns the work that settles entries. Each group is simulated when its turn comes. */
+  /**
+   * Returns the work that executes or gives up the entries. Each group is simulated only after the
+   * earlier ones have run.
+   */
   Work settle(List<OutboxEntry> entries, Bytes pageHashes) {
     return Work.later(() -> {
       entries.forEach(entry -> order.onAttempt(entry.index()));
@@ -60,7 +64,7 @@ final class EntrySettlement {
   }
 
   /**
-   * Returns a simulated group, with the work that follows its execution.
+   * Returns the work that sends a simulated group, and continues with {@code next}.
    *
    * @param ifRefused plans what follows instead, given the reason of a refusal
    */
@@ -89,7 +93,8 @@ final class EntrySettlement {
   }
 
   /**
-   * Executes entries together, or else in halves, down to the single ones that must be given up.
+   * Executes the entries in one group. If that is refused, it tries each half in turn, down to
+   * single entries, which it gives up if it may.
    */
   private Work bisect(List<OutboxEntry> entries, Bytes pageHashes) {
     int half = entries.size() / 2;
@@ -162,8 +167,8 @@ final class EntrySettlement {
           }
           return Work.none();
         };
-    // A low balance or a congested pool can refuse an execution, and still allow this smaller
-    // group.
+    // Give up only with enough balance and without congestion. Either can be the sole reason why
+    // the execution was refused, and still allow this smaller group.
     return payer.spendable() < Fees.GROUP_MAX || trial.params().feePerByte() > 0
         ? leave.apply(
             failure + "; giving it up needs 0.3 ALGO to spare, and a pool without congestion")

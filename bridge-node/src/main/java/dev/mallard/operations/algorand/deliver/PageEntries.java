@@ -16,13 +16,17 @@ import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The pending entries of a page, which an untrusted node has supplied and the Inbox's state has
- * confirmed.
+ * The entries that wait for execution in one {@link Page} of the Inbox. An untrusted bridge node
+ * has supplied them, and they were checked against the Inbox's state.
  *
- * @param hashes the proof of these entries; empty while the page is not full
+ * @param hashes the page's entry hashes, which prove these entries to the Inbox; empty while the
+ *     page is not full
  */
 record PageEntries(List<OutboxEntry> entries, Bytes hashes) {
-  /** Fetches the entries after the page's base that the Inbox had accepted in the given state. */
+  /**
+   * Fetches and verifies the entries that the Inbox has accepted into a page since it created the
+   * page, up to entry {@code count}.
+   */
   static PageEntries fetch(BundleSource node, StreamId stream, Page page, long count, Hash32 acc)
       throws IOException {
     long base = page.base().count();
@@ -39,8 +43,8 @@ record PageEntries(List<OutboxEntry> entries, Bytes hashes) {
   }
 
   /**
-   * Checks the entries after the base against a full page's digest, or else against the Inbox's
-   * accumulator.
+   * Checks the entries that were accepted since the page's creation against the page's digest. A
+   * page that is not full has no digest, so they must then lead to the Inbox's accumulator.
    */
   static PageEntries verify(StreamId stream, Page page, List<OutboxEntry> entries, Hash32 acc)
       throws IOException {

@@ -43,7 +43,8 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 
 /**
- * Creates and links the four applications. It can be interrupted at any instant.
+ * Creates the four applications, and links them by registering the other three with the Outbox. The
+ * deployment can be interrupted at any instant.
  *
  * <p>Application ids cannot be predicted, so a repeated run finds its applications through {@link
  * CreatedApps} until all four exist. The chain file is written then, before the step that links
@@ -69,8 +70,8 @@ public final class AppDeployment {
   }
 
   /**
-   * Deploys or resumes a test network without a record, and returns the chain file that it has
-   * written.
+   * Deploys on a test network, or resumes that, without recording the transactions, and returns the
+   * chain file that it has written.
    *
    * @param rpc the URL of an algod, with its API token
    */
@@ -103,7 +104,8 @@ public final class AppDeployment {
   }
 
   /**
-   * Verifies the applications of a file, which need not be linked yet, and reads their settings.
+   * Verifies the applications that a chain file names, which need not be registered with the Outbox
+   * yet, and reads their settings.
    */
   static AppSettings deployedSettings(AlgodEndpoint node, AlgorandChainFile file, Path path)
       throws IOException {
@@ -258,7 +260,11 @@ public final class AppDeployment {
             () -> linkCalls(apps, tokenBridge, reader.registryState().isPresent()));
   }
 
-  /** Any account can initialize the StakeRegistry, and a second initialization fails. */
+  /**
+   * Returns the calls that register the other applications with the Outbox. They also initialize
+   * the StakeRegistry, unless some account has done that already, because a second initialization
+   * fails.
+   */
   private List<Transaction> linkCalls(BridgeApps apps, long tokenBridge, boolean isInitialized) {
     List<Transaction> calls =
         new ArrayList<>(

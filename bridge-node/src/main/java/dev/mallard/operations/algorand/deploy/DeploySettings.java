@@ -24,12 +24,16 @@ import java.util.stream.Stream;
 /** Derives the applications' parameters from a deployment's options, and describes them. */
 public final class DeploySettings {
   /**
-   * The default window, about 14 minutes on the public networks. Two windows and the extension for
-   * a full Inbox fit into the 1,000 blocks that every algod keeps.
+   * The default window, the rounds in which an accepted entry must be executed: about 14 minutes on
+   * the public networks. Two windows, plus the extra rounds that a full Inbox grants, fit into the
+   * 1,000 blocks that every algod keeps.
    */
   public static final long WINDOW_ROUNDS = 300;
 
-  /** The shortest window for production. With less, nodes may not work off a backlog in time. */
+  /**
+   * The fewest rounds for executing an accepted entry that are safe in production. With fewer,
+   * nodes may not work off a backlog in time.
+   */
   public static final long WINDOW_ROUNDS_SAFE = 110;
 
   private static final long WINDOW_ROUNDS_MAX = 1_550;
@@ -86,7 +90,7 @@ public final class DeploySettings {
     }
   }
 
-  /** Returns {@code base} with the given options of a validated request. */
+  /** Returns {@code base}, overridden by the options that a validated request gives. */
   static AppSettings apply(DeployRequest request, AppSettings base) {
     DeployRequest.Rules given = request.rules();
     RegistryRules rules = base.rules();

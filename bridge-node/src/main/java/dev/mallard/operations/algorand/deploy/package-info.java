@@ -1,4 +1,7 @@
-/** Algorand's operations for probing a chain and deploying the contracts. */
+/**
+ * Algorand's operations for checking that a network can be bridged, and for deploying the
+ * contracts.
+ */
 @NullMarked
 package dev.mallard.operations.algorand.deploy;
 

@@ -32,7 +32,10 @@ import java.util.Optional;
 public record AlgorandDeliveryLog(AlgorandChain chain, RsmId source) implements DeliveryLog {
   private static final int PAGE_BLOCKS = 4;
 
-  /** How many epochs before the current one a certificate is tried with. */
+  /**
+   * How many epochs before the current one are tried in the search for the epoch that a certificate
+   * was signed in.
+   */
   private static final int EPOCHS_MAX = 100_000;
 
   @Override
@@ -83,7 +86,10 @@ public record AlgorandDeliveryLog(AlgorandChain chain, RsmId source) implements 
     return new Page(deliveries, entries, block.round() - 1);
   }
 
-  /** Returns empty if the entry was given up without its payload ([AVM-4]). */
+  /**
+   * Returns the entry in the arguments of a call that executes or gives it up, or empty if the call
+   * gave it up without supplying its payload ([AVM-4]).
+   */
   private static Optional<OutboxEntry> shownEntry(ExecutedTransaction call, long index) {
     return InboxCalls.settled(call.arguments())
         .flatMap(shown -> shown.header().entry(index, shown.payload()));
@@ -116,8 +122,8 @@ public record AlgorandDeliveryLog(AlgorandChain chain, RsmId source) implements 
   }
 
   /**
-   * No argument names the epoch, but the digest in the CertificateVerifier's call covers it
-   * ([AVM-2]).
+   * Finds the epoch of a delivery's certificate. No argument names it, so this tries epochs until
+   * one reproduces the signed digest in the CertificateVerifier's call ([AVM-2]).
    */
   private long epoch(Logged delivery, Hash32 header, Hash32 signed) throws IOException {
     long current = chain.reader().source(source).orElseThrow(this::notConnected).value().epoch();

@@ -13,9 +13,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the entries from one chain that the Inbox has accepted, but not settled ([AVM-3]). */
+/**
+ * Reads the entries from one chain that the Inbox has accepted, but not yet executed or given up
+ * ([AVM-3]).
+ */
 public record PendingEntries(AlgorandChain chain, RsmId source) {
-  /** Returns the end of an entry's window, or 0 unless it is pending. */
+  /**
+   * Returns when an entry's time for execution ends, in rounds that exclude the stream's pauses, or
+   * 0 unless the entry is pending.
+   */
   public long due(long index) throws IOException {
     return chain
         .reader()
@@ -56,7 +62,8 @@ public record PendingEntries(AlgorandChain chain, RsmId source) {
   }
 
   /**
-   * Returns the pages with pending entries up to the target. All pages are among a stream's newest.
+   * Returns the {@link Page}s that have pending entries up to the target. It reads only the newest
+   * {@code pagesMax} page numbers, because the Inbox never has an older page.
    */
   public List<Page> pages(SourceBox inbox, long target) throws IOException {
     List<Page> pages = new ArrayList<>();

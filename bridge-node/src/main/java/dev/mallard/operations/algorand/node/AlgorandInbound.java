@@ -86,7 +86,10 @@ public record AlgorandInbound(AssetRoute route) {
     return route.peer().freeSlots() != 0;
   }
 
-  /** A held payout needs a slot. The quote itself warns if the rate limit needs one. */
+  /**
+   * Returns an error if the administrator holds payouts, and no prepaid storage slot is free for
+   * this one to wait in. If the rate limit would delay it too, the quote already warns of that.
+   */
   private Optional<Finding> checkHold(TransferRequest transfer, BigInteger amount) {
     if (route.state().heldUntil().isEmpty()
         || canDelay()

@@ -30,7 +30,8 @@ import java.util.function.Predicate;
 
 /** Applies the rules of the TokenBridge's {@code send} to a transfer from Algorand ([AVM-6]). */
 public record AlgorandOutbound(AssetRoute route) {
-  // These must match arrivals.py.
+  // The sizes of a transfer's payload to an EVM chain and to another Algorand network. They must
+  // match the TokenBridge's arrivals.py.
   private static final int EVM_PAYLOAD_BYTES = 100;
   private static final int ALGORAND_PAYLOAD_BYTES = 152;
 
@@ -115,7 +116,8 @@ public record AlgorandOutbound(AssetRoute route) {
     BigInteger messageFee = isExit ? message.exitFee() : message.fee();
     BigInteger deposit = BigInteger.valueOf(Deposits.RECORD);
     BigInteger fee = messageFee.add(deposit);
-    // The margin lets the message's fee double. The deposit cannot change.
+    // The payment includes the message's fee twice, in case that fee doubles before the transfer is
+    // sent. The storage deposit cannot change, and needs no margin.
     BigInteger value =
         fee.add(messageFee).add(route.isAlgo() ? transfer.amount() : BigInteger.ZERO);
     return Optional.of(new Quote.Price(fee, value, Optional.of(deposit)));
@@ -127,7 +129,8 @@ public record AlgorandOutbound(AssetRoute route) {
       warnings.add(route.escrowFrozen());
     }
     Predicate<TokenBox> isShort = token -> escrow.amount().compareTo(token.required()) < 0;
-    // A payout between the first two reads would look like a shortfall, so the box is read again.
+    // The token's box was read before the escrow's balance, and a payout in between would look like
+    // a shortfall. So the box is read again to confirm one.
     if (isShort.test(route.token())
         && route.reader().token(route.origin()).filter(isShort).isPresent()) {
       warnings.add(
@@ -138,7 +141,7 @@ public record AlgorandOutbound(AssetRoute route) {
     }
   }
 
-  /** Returns the sender's balance of the asset. */
+  /** Returns the sender's balance of the asset, and adds a warning if it is too low or frozen. */
   private BigInteger checkHolding(Address sender, BigInteger amount, List<Finding> warnings)
       throws IOException {
     Optional<Holding> holding = route.holding(sender);

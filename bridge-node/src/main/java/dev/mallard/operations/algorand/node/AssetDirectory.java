@@ -27,7 +27,10 @@ import java.util.Optional;
 public final class AssetDirectory {
   private static final int TOKENS_MAX = 1_024;
 
-  /** After this time a refresh leaves the remaining tokens to the next one. */
+  /**
+   * The time limit of one refresh. Tokens that it has not read by then are left to the next
+   * refresh.
+   */
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
   private final AlgorandChainFile file;

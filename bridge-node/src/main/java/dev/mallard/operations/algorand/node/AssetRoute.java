@@ -31,7 +31,10 @@ public record AssetRoute(
     RouteBox traffic,
     PeerBox peer,
     ConnectionState state) {
-  /** Returns an account's address. An application id and a 20-byte form are none. */
+  /**
+   * Returns an account's Algorand address, or empty if it was given as an application id or in the
+   * 20-byte form.
+   */
   static Optional<Address> addressOf(Optional<AccountAddress> account) {
     return account
         .map(AccountAddress::bytes)
@@ -63,7 +66,10 @@ public record AssetRoute(
         "Ask the issuer to unfreeze it.");
   }
 
-  /** Reads the state, or returns empty if the token has no route to a connected chain. */
+  /**
+   * Reads the state, or returns empty unless the remote chain is connected and the token is
+   * registered for it.
+   */
   public static Optional<AssetRoute> read(
       ConnectionReader access, TokenReader tokens, Origin origin, RsmId remote) throws IOException {
     Optional<RouteBox> route = tokens.route(origin, remote);

@@ -29,14 +29,20 @@ record ConnectionState(
     return Optional.of(time(outgoing.holdEnd())).filter(blockTime::isBefore);
   }
 
-  /** Returns since when the Outbox refuses deposits for its own last confirmed validator set. */
+  /**
+   * Returns when the remote chain stopped trusting the last of this chain's validator sets that it
+   * confirmed, if it has. The Outbox refuses deposits from then on.
+   */
   Optional<Instant> ownSetExpiredAt() {
     return outgoing.confirmedEnd() == 0
         ? Optional.empty()
         : Optional.of(time(outgoing.confirmedEnd())).filter(blockTime::isAfter);
   }
 
-  /** Either clock ends the trust: the Inbox uses the block's time, and nodes use their own. */
+  /**
+   * Returns whether the remote validator set expires within the period, by block time or by wall
+   * time. Both count, because the Inbox uses the block's time, and nodes use their own clocks.
+   */
   boolean expiresWithin(Duration period) {
     return trustedUntil.isBefore(blockTime.plus(period))
         || trustedUntil.isBefore(wallTime.plus(period));

@@ -22,9 +22,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Derives the governance notices of one connection of an Algorand deployment ([EPOCH-8]). */
+/**
+ * Derives the warnings about administrative events on one connection of an Algorand deployment,
+ * such as a pause or the announced replacement of a validator set ([EPOCH-8]).
+ */
 public final class GovernanceNotices {
-  /** The applications have no version number. */
+  /**
+   * The text that is reported as the contracts' version, because the applications have no version
+   * number.
+   */
   private static final String VERSION = "algorand";
 
   private final RsmId chain;

@@ -26,8 +26,8 @@ import java.util.Optional;
  * Applies the rules of Algorand's Outbox and Inbox to a message that is about to be sent ([AVM-4]).
  */
 public record MessageTerms(QuoteRequest.OfMessage message, ConnectionState state) {
-  // These must match prices.py and backlog.py. A simulated call of quote would need a funded
-  // sender.
+  // These must match the Outbox's prices.py and backlog.py. The fee is computed here, because
+  // simulating the Outbox's `quote` would need a funded sender.
   private static final int ANSWER_BYTES_MAX = 1_024;
   private static final int BYTE_GAS = 100;
   private static final BigInteger GAS_PER_PRICE = BigInteger.valueOf(1_000_000);
@@ -48,7 +48,8 @@ public record MessageTerms(QuoteRequest.OfMessage message, ConnectionState state
     if (state.isEmpty()) {
       return Quote.refused(new StreamWarning(message.stream()).notConnected());
     }
-    // An application that sends passes on the payment of its user, who is unknown.
+    // If the sender is an application, no balance is checked: it passes on the payment of its user,
+    // who is not known here.
     Optional<Address> payer =
         message
             .accountText()
@@ -95,7 +96,8 @@ public record MessageTerms(QuoteRequest.OfMessage message, ConnectionState state
     if (state.outgoing().segments() >= SEGMENTS_MAX) {
       warnings.add(backlog());
     }
-    // One price change, or one more segment of backlog, usually at most doubles the fee.
+    // The suggested payment is twice the fee, which usually covers one price change, or one more
+    // step of the surcharge for a backlog.
     Quote.Price price = new Quote.Price(fee(), fee().shiftLeft(1));
     boolean isPriced = warnings.isEmpty();
     state.pausedUntil().ifPresent(_ -> warnings.add(shared.sourcePaused()));
@@ -171,12 +173,15 @@ public record MessageTerms(QuoteRequest.OfMessage message, ConnectionState state
                 "Shorten it, or split it into several messages."));
   }
 
-  /** Returns what the Outbox's {@code quote} returns. */
+  /** Returns the message's fee in microALGO, as the Outbox's method {@code quote} computes it. */
   BigInteger fee() {
     return feeAt(state.outgoing().price(), state.outgoing().segments());
   }
 
-  /** Returns what the TokenBridge pays under a notice: the lowest price, without a surcharge. */
+  /**
+   * Returns the TokenBridge's fee while the replacement of a validator set is announced, so that
+   * holders can leave: the stream's lowest price, without a surcharge for a backlog.
+   */
   BigInteger exitFee() {
     return feeAt(state.outgoing().lowestPrice(), 0);
   }

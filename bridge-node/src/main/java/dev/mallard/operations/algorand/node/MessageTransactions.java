@@ -110,7 +110,10 @@ public record MessageTransactions(AlgorandChain chain, MessageId id) {
         .map(Address::toString);
   }
 
-  /** Fees are pooled over a group, so one transaction has no cost of its own. */
+  /**
+   * Returns a cost that only counts the messages that share the transaction. It has no fee, because
+   * Algorand pools fees over a group.
+   */
   private static MessageDetails.Cost cost(
       List<AppEvent> events, Class<? extends AppEvent> counted) {
     return new MessageDetails.Cost(

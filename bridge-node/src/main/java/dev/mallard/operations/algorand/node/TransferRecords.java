@@ -22,10 +22,17 @@ import org.apache.tuweni.bytes.Bytes;
 
 /** Reads the TokenBridge's records of transfers ([AVM-6], [AVM-8]). */
 public record TransferRecords(ConnectionReader access, TokenReader tokens) {
-  /** An application sees the previous block's time, which is at most this much earlier. */
+  /**
+   * The most by which an application's clock is behind the time of its own block. An application
+   * sees the previous block's timestamp.
+   */
   private static final Duration BLOCK_STEP_MAX = Duration.ofSeconds(25);
 
-  /** The record names the refund's owner. Another sender appears only in the transaction. */
+  /**
+   * Returns a sent transfer's accounts and the state of its refund. The TokenBridge's record names
+   * only the account to refund. If a different account sent the transfer, that is read from the
+   * transaction.
+   */
   public Optional<TransferRecord> recordOf(
       MessageId id, BridgeAddress ticket, Optional<Hash32> sentIn) throws IOException {
     Optional<TransferBox> sent = sent(id, ticket);
@@ -43,12 +50,14 @@ public record TransferRecords(ConnectionReader access, TokenReader tokens) {
   }
 
   /**
-   * An arrival leaves no record. But a cancellation restarts the notices, so without a restart it
-   * was released.
+   * Returns the state of an incoming transfer's delayed payout. Its box is deleted both by a
+   * release and by a cancellation. But a cancellation also moves the stream's {@code
+   * disturbedUntil}, so if that precedes the delay, the payout was released.
    */
   public Optional<TransferDelay> arrival(MessageId id, Instant since) throws IOException {
     RsmId source = id.stream().source();
-    // An algod that lags would lack the payout too.
+    // An algod that has not passed the block of the delay would lack the payout's box too, so it
+    // can tell nothing.
     if (access.connection(source).filter(state -> state.blockTime().isAfter(since)).isEmpty()) {
       return Optional.empty();
     }

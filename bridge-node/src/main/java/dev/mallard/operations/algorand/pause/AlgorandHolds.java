@@ -18,11 +18,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** The administrator's hold of payouts in Algorand's TokenBridge ([AVM-8]). */
+/**
+ * Plans a hold, by which the administrator stops the payouts from one chain in Algorand's
+ * TokenBridge for 7 days ([AVM-8]).
+ */
 public final class AlgorandHolds {
   private static final long HOLD_MICROALGOS = 5_000;
 
-  // These two must match note_hold in token_calls.py.
+  // A hold lasts 7 days, and a further hold within an hour keeps the same end. Both durations must
+  // match note_hold in token_calls.py.
   private static final Duration HOLD = Duration.ofDays(7);
   private static final Duration SHARED_END = Duration.ofHours(1);
 
@@ -53,7 +57,8 @@ public final class AlgorandHolds {
         .newest(label)
         .filter(earlier -> earlier.status() == TransactionRecord.Status.UNKNOWN)
         .isPresent()) {
-      // A hold is an emergency step, and a second one only moves its end.
+      // An earlier attempt with an unknown outcome must not block this one. A hold is an emergency
+      // step, and a second hold only moves its end.
       history.forget(label);
     }
     Work hold = wallet.group(chain.apps(), List.of(bridge.holdPayouts(wallet.signer(), remote)));
@@ -68,7 +73,8 @@ public final class AlgorandHolds {
             HOLD_MICROALGOS,
             () -> history.executed(label).isPresent() && isHeld(chain, remote),
             hold);
-    // A labelled file cannot be discarded, so an unusable one would delay the hold.
+    // An exported step gets no label, because a labelled file cannot be discarded, and an unusable
+    // one would then delay the hold.
     return wallet.plan(
         chain.id().toString(), List.of(wallet.isExported() ? step : step.labelled(label)));
   }
@@ -89,7 +95,7 @@ public final class AlgorandHolds {
               + " share the end of an earlier hold"
           : "for 7 days";
     } catch (IOException unreadable) {
-      // The exact end is only a remark, and must not delay the hold.
+      // The exact end is only for the step's description, so a failed read must not delay the hold.
       return "for up to 7 days";
     }
   }

@@ -20,15 +20,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The Inbox's switch for one remote chain, which the Outbox and the TokenBridge also obey. Resuming
- * also ends the administrator's hold of payouts, as on EVM chains.
+ * The Inbox's pause switch for one remote chain, which the Outbox and the TokenBridge also obey.
+ * Resuming also ends the administrator's hold, which stops only payouts, so that the bridge runs
+ * fully again, as on EVM chains.
  */
 public record AlgorandPauseSwitch(AlgorandChain chain, RsmId other) {
-  // These two must match pauses.py.
+  // After a pause, the guardian must wait nine times its length, counted as at least an hour,
+  // before the next. Both numbers must match pauses.py.
   private static final long REST_TIMES = 9;
   private static final long PAUSE_SECONDS_COUNTED = 3_600;
 
-  /** The call, its inner call, and two calls that add references or budget. */
+  /**
+   * The transactions that a pause or its end pays fees for: the call, its inner call, and two calls
+   * that add references or opcode budget.
+   */
   private static final int TRANSACTIONS = 4;
 
   /** Returns the time from which the Inbox accepts another pause. All times are in seconds. */
@@ -117,7 +122,8 @@ public record AlgorandPauseSwitch(AlgorandChain chain, RsmId other) {
   private Step step(AlgorandWallet wallet, String description, Step.Check isDone, Transaction call)
       throws IOException {
     long cost = TRANSACTIONS * chain.params().minFee();
-    // The state may have changed while the user read the plan.
+    // Check again just before sending, because the state may have changed while the user read the
+    // plan.
     return new Step(
         description, cost, isDone, wallet.group(chain.apps(), List.of(call)).unless(isDone));
   }

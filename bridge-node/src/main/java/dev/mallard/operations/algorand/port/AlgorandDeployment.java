@@ -69,7 +69,10 @@ public final class AlgorandDeployment implements Deployment {
     this.assets = new AssetDirectory(unverified.file());
   }
 
-  /** Opens a network with the client that suits the access. */
+  /**
+   * Opens a network. For a command, it verifies the deployment at once. For REST clients, it sends
+   * no request until the first use.
+   */
   public static AlgorandDeployment open(AlgorandChainFile file, Access access, EarlierRuns earlier)
       throws IOException {
     return switch (access) {
@@ -99,7 +102,10 @@ public final class AlgorandDeployment implements Deployment {
     return known;
   }
 
-  /** Returns the one reader of connections, which remembers the newest block's time. */
+  /**
+   * Returns the shared reader of connections. It is created only once, because it caches the newest
+   * block's time.
+   */
   ConnectionReader connections() throws IOException {
     ConnectionReader created = new ConnectionReader(chain());
     return Objects.requireNonNullElse(connections.compareAndExchange(null, created), created);
@@ -188,7 +194,7 @@ public final class AlgorandDeployment implements Deployment {
 
   @Override
   public void requireChain() {
-    // No read succeeds on another network: see chain().
+    // There is nothing to check here: every read goes through chain(), which verifies the network.
   }
 
   @Override
@@ -196,7 +202,10 @@ public final class AlgorandDeployment implements Deployment {
     return AppCheck.run(chain());
   }
 
-  /** An address does not show whether it is a multisignature account, so each counts as one key. */
+  /**
+   * Returns the administrator as a single account. An Algorand address does not show whether it
+   * belongs to a multisignature account.
+   */
   @Override
   public Administrator administrator() throws IOException {
     var admin = chain().reader().globals().admin();
@@ -233,7 +242,10 @@ public final class AlgorandDeployment implements Deployment {
     return GovernanceNotices.read(connections(), remotes);
   }
 
-  /** The single switch exists once the Inbox holds the remote validator set. */
+  /**
+   * Returns the one pause switch that all applications share, named after the TokenBridge. It
+   * exists once the Inbox is connected to the remote chain.
+   */
   @Override
   public List<Part> switches(List<Part> contracts, BigInteger remote) throws IOException {
     return inbox().stream(new RsmId(remote.longValueExact())).isConnected()

@@ -70,7 +70,8 @@ record AlgorandHistory(AlgorandDeployment deployment) implements History {
   @Override
   public Lookup<Arrival> arrival(MessageId id, Optional<Instant> near) throws IOException {
     RsmId source = id.stream().source();
-    // The count is read first: an entry that is accepted between the reads must not look settled.
+    // Read the accepted count before the pending entries. In the other order, an entry that is
+    // accepted between the two reads would look already executed.
     if (id.index() > deployment.inbox().stream(source).accepted().count()
         || new PendingEntries(deployment.chain(), source).due(id.index()) != 0) {
       return new Lookup.NotYet<>();
@@ -98,7 +99,8 @@ record AlgorandHistory(AlgorandDeployment deployment) implements History {
 
   @Override
   public Optional<Duration> overdue(MessageId id) throws IOException {
-    // Block times lag after a halt, so they are compared only with each other.
+    // The age is measured between block timestamps, not against this machine's clock, because they
+    // lag after the network has halted.
     return deployment.outbox().stream(id.stream().destination()).count() < id.index()
         ? Optional.empty()
         : new EventSearch(deployment.chain())

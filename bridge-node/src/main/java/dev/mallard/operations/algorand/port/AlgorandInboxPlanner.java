@@ -98,7 +98,10 @@ record AlgorandInboxPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
         "Message " + id + " has no open claim: a message from Algorand is never cancelled.");
   }
 
-  /** The Inbox keeps no failed message ([AVM-4]). */
+  /**
+   * Plans to pass an outgoing message's response to its sender again. An incoming message has no
+   * retry, because Algorand's Inbox does not store failed messages ([AVM-4]).
+   */
   @Override
   public Optional<Retry> retry(MessageId message, EntryLog incoming) throws IOException {
     RsmId remote = message.stream().destination();

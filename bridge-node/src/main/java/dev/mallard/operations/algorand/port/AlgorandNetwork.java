@@ -81,7 +81,10 @@ public final class AlgorandNetwork implements Network {
     return new NetworkProbe(node()).run();
   }
 
-  /** The options are checked later, because the node may turn out to belong to another family. */
+  /**
+   * Checks only that an algod responds. The options are checked later, because the node at the URL
+   * may turn out to belong to another kind of chain.
+   */
   @Override
   public void validate(DeployRequest request, Feedback feedback) throws IOException {
     AlgodEndpoint _ = node();

@@ -34,7 +34,10 @@ import java.util.List;
 /** Plans calls of the Outbox of an Algorand network. */
 record AlgorandOutboxPlanner(AlgorandDeployment deployment, AlgorandWallet wallet)
     implements OutboxPlanner {
-  /** The call, and two calls that add budget for a move of the range. */
+  /**
+   * The transactions that a price change pays fees for: the call, and two calls that add opcode
+   * budget in case the allowed price range moves.
+   */
   private static final int PRICE_TRANSACTIONS = 3;
 
   @Override
@@ -44,7 +47,8 @@ record AlgorandOutboxPlanner(AlgorandDeployment deployment, AlgorandWallet walle
     if (isOpen.holds()) {
       return setup.plan(List.of());
     }
-    // The price follows the gas market, but a recorded group can only be sent again unchanged.
+    // If an interrupted run's group may still execute, reuse the price in its label. The wanted
+    // price follows the gas market, but a recorded group can only be sent again unchanged.
     String prefix = "open " + deployment.chain().apps().outbox().id() + " " + remote.id() + " at ";
     BigInteger weiPerGas =
         wallet

@@ -96,7 +96,10 @@ public record AlgorandPlanner(AlgorandDeployment deployment, AlgorandWallet wall
         .plan(wallet, pauses);
   }
 
-  /** A hold needs no running pause. */
+  /**
+   * Keeps the payouts from a chain stopped by placing or renewing the administrator's hold, which
+   * works whether or not the guardian's pause still runs.
+   */
   @Override
   public Plan prolongPause(RsmId remote) throws IOException {
     Pause pause = deployment.pause(Part.TOKEN_BRIDGE, BigInteger.valueOf(remote.value()));

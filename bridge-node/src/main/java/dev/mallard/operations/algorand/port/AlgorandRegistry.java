@@ -71,7 +71,8 @@ record AlgorandRegistry(AlgorandDeployment deployment) implements RegistryPort {
     }
     BigInteger slashed = BigInteger.ZERO;
     for (ValidatorSet.Member member : set.validators().members()) {
-      // A withdrawn bond cannot be slashed either.
+      // A validator that has withdrawn its bond counts as slashed, because it too has no stake left
+      // to lose.
       if (deployment
           .chain()
           .reader()

@@ -173,7 +173,8 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
     if (asset == null) {
       return new TokenInspection(Optional.empty(), Optional.of("does not exist"));
     }
-    // Many issuers create the largest total, and keep the unissued units in the reserve account.
+    // Many issuers create an asset with the largest possible total, and keep the unissued units in
+    // the asset's reserve account. Those units do not count as issued.
     Optional<Address> reserve = asset.reserve();
     Optional<Holding> unissued =
         reserve.isEmpty()
@@ -257,7 +258,7 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
 
   @Override
   public TokenListing listForms(Map<TokenId, TokenMetadata> wanted) {
-    // listTokens includes the wrapped tokens.
+    // There is nothing to add, because listTokens already includes the wrapped tokens.
     return new TokenListing(deployment.assets().describe(), List.of(), /* isComplete= */ true);
   }
 

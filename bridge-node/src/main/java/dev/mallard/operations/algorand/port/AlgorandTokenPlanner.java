@@ -44,7 +44,10 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
   /** An estimate of a group's fees in microALGO. */
   private static final long GROUP_FEES = 10_000;
 
-  /** One group binds the peer and pays for its slots, so no interruption can separate them. */
+  /**
+   * Plans to register the remote chain's TokenBridge. The same group pays for the storage of that
+   * chain's first delayed payouts, so that no interruption can separate the two.
+   */
   @Override
   public Plan bindPeer(RsmId remote, BridgeAddress bridge, long arrivalGas, String description)
       throws IOException {
@@ -148,13 +151,19 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
         .isPresent();
   }
 
-  /** Setting a limit refills its capacity, so a second execution would release more. */
+  /**
+   * Returns the change with a label, so that a repeated command does not send it twice. Setting a
+   * rate limit refills its capacity, so a second execution would let more be paid out.
+   */
   private Change limitChange(TokenId token, RsmId from, Step step) throws IOException {
     String label = "limit " + token.chain() + " " + token.address().toHex() + " " + from;
     return byAdmin(step.labelled(label));
   }
 
-  /** A limit is planned before its asset exists, and is wrong for an asset with other decimals. */
+  /**
+   * Fails if the wrapped asset was created with other decimals than planned. Its first rate limit
+   * is planned before the asset exists, and would then be in the wrong unit.
+   */
   private void requireUnit(TokenId token, Wrapping form) throws IOException {
     if (deployment
         .tokens()
@@ -186,7 +195,8 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
                 () -> deployment.tokenBridge().freeSlots(from).orElse(0L) >= free,
                 client().addSlots(wallet.signer(), from, missing))
             .permanent(PermanentEffects.SLOTS);
-    // Arrivals use slots, so the number of free ones does not show an earlier payment.
+    // The step is recorded under a label, because the number of free slots does not show whether an
+    // earlier run has paid: delayed payouts may have used them since.
     return Optional.of(
         new AlgorandChange(
             deployment.chain(),

@@ -30,11 +30,15 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Adds up the deliveries of one stream from blocks that it gets newest first. A delivery is one
- * accepted certificate with the calls that settled its entries, which may be in later blocks.
+ * Measures what one stream's recent deliveries have cost, from blocks that it reads newest first. A
+ * delivery is one accepted certificate with the calls that executed or gave up its entries, which
+ * may be in later blocks.
  */
 public final class DeliveryMeter {
-  /** Algod has no index of logs, and keeps this many blocks unless it is archival. */
+  /**
+   * The most blocks that one measurement reads. Algod has no index of logs, and keeps only this
+   * many blocks unless it is archival.
+   */
   private static final long BLOCKS_MAX = 1_000;
 
   private final RsmId source;
@@ -42,7 +46,10 @@ public final class DeliveryMeter {
   private final int deliveriesMax;
   private final List<DeliveryTotals> deliveries = new ArrayList<>();
 
-  /** The settled entries whose certificate has not been seen yet, by index. */
+  /**
+   * The costs of executed or given-up entries, by index, until the backward scan reaches the
+   * delivery that accepted them.
+   */
   private final NavigableMap<Long, DeliveryTotals> settled = new TreeMap<>();
 
   public DeliveryMeter(RsmId source, BigInteger gasPrice, int deliveriesMax) {
@@ -55,7 +62,10 @@ public final class DeliveryMeter {
     return deliveries.size() >= deliveriesMax;
   }
 
-  /** Adds a block's calls. A sender's filler calls are divided evenly among its other calls. */
+  /**
+   * Adds a block's calls. The gas of a sender's calls that only add budget or references is divided
+   * evenly among that sender's other calls.
+   */
   void addOlderBlock(List<InboxCall> calls) {
     Map<Address, Long> fillerGas = new HashMap<>();
     Map<Address, Long> working = new HashMap<>();
@@ -80,7 +90,10 @@ public final class DeliveryMeter {
     return new DeliveryCosts(sum(true), sum(false), gasPrice, FeeShare.MOST);
   }
 
-  /** The call that accepts a new validator set may also settle it. Its gas counts only once. */
+  /**
+   * Attributes a call's gas to the entry that it executes or gives up, or else to the delivery that
+   * it accepts. One call can do both for a validator set update, and its gas then counts only once.
+   */
   private void add(InboxCall call, long gas) {
     long uncounted = gas;
     for (AppEvent event : call.events()) {
@@ -131,7 +144,10 @@ public final class DeliveryMeter {
     return totals();
   }
 
-  /** Other accounts could distort the result with needlessly expensive deliveries. */
+  /**
+   * Returns the accounts of a set's validators. Only their calls are measured, because other
+   * accounts could distort the result with needlessly expensive deliveries.
+   */
   private static Set<Address> accountsOf(Optional<NamedTable> set) {
     return set.map(NamedTable::table).stream()
         .flatMap(table -> IntStream.range(0, table.size()).mapToObj(table::keyOf))
@@ -143,11 +159,14 @@ public final class DeliveryMeter {
    * A validator's top-level call of the Inbox.
    *
    * @param gas the transactions that it paid for, at 10,000 gas each ([AVM-4])
-   * @param entry the totals of the entry that it was given to settle, if any
+   * @param entry the totals of the entry that it executes or gives up, if any
    * @param events its {@code Accepted} and {@code Settled} events; none if it only adds budget
    */
   record InboxCall(Address sender, long gas, DeliveryTotals entry, List<AppEvent> events) {
-    /** The CertificateVerifier's call has another sender, but the caller of accept pays for it. */
+    /**
+     * The gas of the CertificateVerifier's call. That call has another sender, but the account that
+     * calls {@code accept} pays its fee.
+     */
     private static final long VERIFIER_GAS = 10_000;
 
     /** Returns the calls that the given accounts made in a block, in order. */

@@ -15,9 +15,15 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Derives the price terms of a stream from its box. They include every disturbance. */
+/**
+ * Derives a stream's message price, and the rules for changing it, from the Outbox's box. The box
+ * records every event, such as a pause, that postpones a move of the allowed price range.
+ */
 public final class StreamTerms {
-  /** The Outbox's {@code BYTE_GAS}. */
+  /**
+   * The gas that the Outbox charges for each byte of a payload, as its own {@code BYTE_GAS}
+   * defines.
+   */
   private static final long BYTE_GAS = 100;
 
   private StreamTerms() {}
@@ -44,7 +50,10 @@ public final class StreamTerms {
         notices(source, destination, box, now));
   }
 
-  /** Returns a warning if the stream's price range has moved in the last 30 days. */
+  /**
+   * Returns a warning if the range within which the administrator may set the stream's price has
+   * moved in the last 30 days.
+   */
   public static List<Notice> notices(RsmId source, RsmId destination, StreamBox box, Instant now) {
     Instant movedAt = Instant.ofEpochSecond(box.priceCentreMovedAt());
     if (!box.isRangeMoved() || !movedAt.plus(PriceBounds.RANGE_INTERVAL).isAfter(now)) {

@@ -21,14 +21,23 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 
-/** Plans one account's calls that replace a remote validator set after notice. */
+/**
+ * Plans the calls by which the administrator announces the replacement of a remote validator set,
+ * withdraws that, or replaces the set once the notice period has passed.
+ */
 public record AlgorandReplacement(Deployment local, AlgorandChain chain, AlgorandWallet wallet) {
   private static final long NOTICE_MICROALGOS = 5_000;
 
-  /** Covers the opcode budget for the largest set. */
+  /**
+   * An estimate of the fees for replacing a validator set, including the opcode budget for the
+   * largest set.
+   */
   private static final long RENEWAL_MICROALGOS = 50_000;
 
-  /** Plans the announcement, or fails with the reason why the chain would refuse it. */
+  /**
+   * Plans the announcement that a remote validator set will be replaced, or fails with the reason
+   * why the chain would refuse it.
+   */
   public Plan planAnnouncement(RsmId remote) throws IOException {
     OutboxNotice.read(chain, remote).requireCanAnnounce();
 
@@ -40,7 +49,10 @@ public record AlgorandReplacement(Deployment local, AlgorandChain chain, Algoran
         outbox.announceReplacement(wallet.signer(), remote));
   }
 
-  /** Plans the withdrawal, or fails with the reason why the chain would refuse it. */
+  /**
+   * Plans the withdrawal of an announced replacement, or fails with the reason why the chain would
+   * refuse it.
+   */
   public Plan planWithdrawal(RsmId remote) throws IOException {
     OutboxNotice notice = OutboxNotice.read(chain, remote);
     notice.requireAnnounced();
@@ -55,7 +67,10 @@ public record AlgorandReplacement(Deployment local, AlgorandChain chain, Algoran
         outbox.withdrawReplacement(wallet.signer(), remote));
   }
 
-  /** Plans the renewal, or fails with the reason why the chain would refuse it. */
+  /**
+   * Plans the replacement of the remote validator set by that chain's current one, or fails with
+   * the reason why the chain would refuse it.
+   */
   public Plan planRenewal(
       Chains chains, ChainDescriptor remote, List<StandingProof> proofs, boolean acceptsUnchecked)
       throws IOException {

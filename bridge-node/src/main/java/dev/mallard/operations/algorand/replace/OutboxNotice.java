@@ -14,8 +14,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The notice that an Outbox holds for a remote chain, by the rules of {@code notices.py}. Times are
- * in seconds.
+ * The state of the notice period that must pass between announcing and making the replacement of a
+ * remote chain's validator set, by the rules of the Outbox's {@code notices.py}. Times are in
+ * seconds.
  *
  * @param announcedAt the last announcement, even if it has ended
  * @param readyAt when an announced replacement may be made, if nothing restarts the notice
@@ -48,7 +49,10 @@ public record OutboxNotice(
         chain, remote, stream.isAnnounced(), announcedAt, readyAt, now.getEpochSecond());
   }
 
-  /** Returns the announcement as all families report it. One must have been made. */
+  /**
+   * Returns the announced replacement in the form that all kinds of chain share. Call it only if
+   * {@link #isAnnounced} is true.
+   */
   public ReplacementNotice announced() {
     Instant ready = Instant.ofEpochSecond(readyAt);
     return ReplacementNotice.announced(

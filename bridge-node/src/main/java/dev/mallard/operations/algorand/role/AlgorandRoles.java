@@ -41,7 +41,10 @@ public record AlgorandRoles(AlgorandChain chain) implements RolePort {
     return holders;
   }
 
-  /** Algod shows neither whether an account has signed, nor whether it is a multisignature one. */
+  /**
+   * Examines an account that is to get a role, by its balance. Algod shows neither whether an
+   * account has ever signed, nor whether it is a multisignature account.
+   */
   @Override
   public Nominee inspect(AccountAddress account) throws IOException {
     Address address = Address.parse(account.text());

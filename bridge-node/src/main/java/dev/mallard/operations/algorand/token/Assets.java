@@ -18,7 +18,10 @@ import java.util.OptionalLong;
 public final class Assets {
   private Assets() {}
 
-  /** Returns the asset with an address: 0 for ALGO, and empty if no asset can have the address. */
+  /**
+   * Returns the id of the asset that a 20-byte token address stands for: 0 for ALGO, and empty if
+   * no asset can have the address.
+   */
   public static OptionalLong assetOf(BridgeAddress token) {
     return token.equals(BridgeAddress.ZERO)
         ? OptionalLong.of(0)
@@ -30,7 +33,10 @@ public final class Assets {
     return new Origin(token.chain(), token.address());
   }
 
-  /** Returns a route's limit at a block's time in seconds. */
+  /**
+   * Returns the rate limit of a token's payouts from one chain, as it stands at a block's time in
+   * seconds.
+   */
   public static RateLimit limitAt(RouteBox route, long time) {
     BigInteger used = LimitBucket.drained(route.used(), route.perSecond(), time - route.since());
     return new RateLimit(

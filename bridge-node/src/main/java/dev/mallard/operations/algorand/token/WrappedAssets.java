@@ -7,10 +7,16 @@ import java.util.Optional;
 
 /** The bounds of a wrapped asset, whose amounts have 64 bits and whose texts are short. */
 public final class WrappedAssets {
-  /** The slots for delayed transfers with which a connection begins. */
+  /**
+   * How many delayed payouts from a newly connected chain can wait at once. Connecting the chain
+   * pays for their storage.
+   */
   public static final long FIRST_SLOTS = 32;
 
-  /** A limit's capacity and its refill during the longest wait must fit 64 bits together. */
+  /**
+   * The bounds of a wrapped asset and of its rate limit. A limit's capacity and its refill during
+   * the longest wait, 7 days, must fit into 64 bits together.
+   */
   public static final TokenRules RULES =
       new TokenRules(
           "asset",

@@ -53,8 +53,8 @@ public record AssetSender(AlgorandChain chain, TokenReader tokens, AlgorandWalle
   }
 
   /**
-   * Returns the plan of a transfer. It has one nonce, so the TokenBridge accepts at most one of the
-   * groups that are signed for it ([AVM-6]).
+   * Returns the plan of a transfer. The plan fixes one random nonce, and the TokenBridge accepts
+   * each nonce of a sender only once, so the transfer cannot execute twice ([AVM-6]).
    */
   @Override
   public Plan transfer(TransferPlan transfer, Consumer<SentTransfer> onSent) throws IOException {

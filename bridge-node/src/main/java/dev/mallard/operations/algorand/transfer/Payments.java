@@ -83,7 +83,10 @@ public record Payments(AlgodEndpoint node, Optional<AlgorandChainFile> file, Net
     }
   }
 
-  /** The Outbox of an unfinished deployment names no TokenBridge. */
+  /**
+   * Returns whether the recipient is the TokenBridge's account. It is false for an unfinished
+   * deployment, whose Outbox names no TokenBridge.
+   */
   private boolean isTokenBridge(Address recipient) throws IOException {
     try {
       return file.isPresent()

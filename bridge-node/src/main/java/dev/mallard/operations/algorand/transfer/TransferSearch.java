@@ -33,8 +33,8 @@ import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.bytes.Bytes32;
 
 /**
- * Finds sent transfers by their transaction, or by the ticket that names their permanent record,
- * and the payouts of incoming ones.
+ * Finds sent transfers, and the payouts of incoming ones. A sent transfer is found by its
+ * transaction id, or by its ticket, the name of its permanent record in the TokenBridge.
  */
 public record TransferSearch(AlgorandChain chain, TokenReader tokens) {
   static Optional<BridgeAddress> ticket(String text) {
@@ -57,7 +57,8 @@ public record TransferSearch(AlgorandChain chain, TokenReader tokens) {
 
   /** Finds the transfers that a transaction id or a ticket names. */
   public Lookup<List<SentTransfer>> find(String reference) throws IOException {
-    // The advice names the newest round, which the search must then have covered.
+    // Read the newest round before searching, so that a failed search has covered the round that
+    // its message names.
     String advice =
         (chain.file().label() + " is at round " + chain.status().lastRound())
             + ", and finds a transaction id for only 1,000 rounds, but a ticket at any time";
@@ -90,7 +91,8 @@ public record TransferSearch(AlgorandChain chain, TokenReader tokens) {
     }
     List<SentTransfer> sent = in(id, found.get());
     if (sent.isEmpty()) {
-      // Wallets often show the id of the group's first payment, which must not pass for a failure.
+      // Wallets often show the id of a group's first payment instead of its call. That must not be
+      // reported as "not found", which would look like a failed transfer.
       throw new IOException(
           "transaction "
               + id
@@ -111,7 +113,8 @@ public record TransferSearch(AlgorandChain chain, TokenReader tokens) {
             .sent(id, Optional.empty(), (location, _) -> location.transaction())
             .found()
             .orElse("");
-    // The record names the refund's owner. If that is not the sender, only the ticket is known.
+    // The record names only the account to refund. If another account sent the transfer, the ticket
+    // stands in for it, because the ticket begins with part of the sender's address.
     Address owner = record.get().account();
     boolean isSender = TransferAccounts.isTicketOf(ticket, ShortAddresses.ofAccount(owner));
     return Optional.of(
@@ -122,7 +125,10 @@ public record TransferSearch(AlgorandChain chain, TokenReader tokens) {
             Optional.of(ticket)));
   }
 
-  /** A record is among the payouts while its refund waits, and can move back between two reads. */
+  /**
+   * Reads a sent transfer's record. The record moves to the payouts' boxes while its refund waits,
+   * and can move back between two reads, so the transfers are read once more at the end.
+   */
   private Optional<TransferBox> record(BridgeAddress ticket) throws IOException {
     Optional<TransferBox> record = tokens.transfer(ticket);
     if (record.isEmpty()) {

@@ -26,7 +26,10 @@ import java.util.List;
  * one balance for each key, which is reported under the newest epoch.
  */
 public record AlgorandEarnings(AlgorandChain chain, RsmId validatorChain, BridgeAddress key) {
-  /** A claim's call, its inner call and payment, and a call that adds references or budget. */
+  /**
+   * The transactions that claiming fees pays for: the call, its inner call and payment, and a call
+   * that adds references or opcode budget.
+   */
   private static final int CLAIM_TRANSACTIONS = 4;
 
   /** Returns the fees of each epoch in {@code first..last} in which the key has any, in order. */
@@ -49,7 +52,8 @@ public record AlgorandEarnings(AlgorandChain chain, RsmId validatorChain, Bridge
     long shared = reader.stream(validatorChain).map(box -> box.value().shared()).orElse(0L);
     List<Long> paidShares = reader.paidShares(validatorChain);
     long deliveries = reader.deliveryFees(validatorChain, key);
-    // The set is read last, which shows that the shares belong to it.
+    // Read the validator set last. If it is still the same, the shares that were read above belong
+    // to it.
     StakeTable table =
         reader.trustedTable(validatorChain, source).orElseThrow(this::setChanged).table();
     if (paidShares.size() < table.size()) {
@@ -61,7 +65,8 @@ public record AlgorandEarnings(AlgorandChain chain, RsmId validatorChain, Bridge
   /**
    * Computes a key's fees as the application's {@code pay_validator} does.
    *
-   * @param paidShares what each row of the set was paid of the shared fees
+   * @param paidShares how much of the fees that are shared by stake each validator has been paid,
+   *     in the set's order
    */
   static EpochFees fees(
       StakeTable table, BridgeAddress key, long shared, List<Long> paidShares, long deliveries) {

@@ -61,7 +61,8 @@ public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, Brid
 
   @Override
   public void requireUnused(BridgeAddress candidate, Consumer<String> progress) {
-    // Attestations name their Outbox, so no other deployment takes them as evidence.
+    // There is nothing to check: attestations name their Outbox, so those for another deployment
+    // cannot get the key slashed here.
   }
 
   @Override
@@ -106,7 +107,8 @@ public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, Brid
     if (epoch > 0 || held.isListed()) {
       return plan(addStake(held, Math.max(target, held.stake()), epoch), move);
     }
-    // Only a candidate can add stake, and until it is admitted, a key can withdraw at once.
+    // Before the first epoch, a key that is not admitted cannot add stake, but can withdraw at
+    // once. So a larger bond is made by withdrawing and registering again.
     return target <= held.stake()
         ? plan(move)
         : plan(withdraw(held), register(signer, endpoint, target, held.stake() + Deposits.BOND));
@@ -156,8 +158,8 @@ public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, Brid
     long missing = target - before.stake();
     List<Transaction> calls = new ArrayList<>(registry().addStake(owner.signer(), key, missing));
     if (missing > 0) {
-      // An interrupted command's group may still be in the pool. The lease lets only one of them
-      // pay.
+      // An interrupted command's group may still be in the pool. Both groups get the same lease, so
+      // that only one of them adds the stake.
       Transaction leased =
           calls
               .getFirst()
@@ -182,7 +184,8 @@ public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, Brid
                     throw new IOException("the bond has changed meanwhile: repeat the command");
                   }
                 }));
-    // The lease changes with the epoch, so it does not exclude every second payment.
+    // The lease changes with the epoch, so it does not exclude every second payment. The label lets
+    // a repeated command find the first payment in its records.
     return missing > 0 ? step.labelled("bond " + key.toHex()) : step;
   }
 
@@ -209,7 +212,8 @@ public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, Brid
                 missing,
                 () -> chain.reader().account(address).amount() >= target,
                 Work.later(() -> fund(funded, target, missing))));
-    // A running node spends the funds, so its balance does not show an earlier payment.
+    // The step is recorded under a label, because the account's balance does not show whether an
+    // earlier run has paid: a running node spends the funds.
     return owner.history().once(funding, List.of("fund " + address));
   }
 
@@ -241,7 +245,8 @@ public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, Brid
             () -> bond().filter(Bond::isListed).isEmpty(),
             List.of(registry().resign(owner.signer(), key)));
     if (epoch() == 0) {
-      // While the bond exists, the administrator could still admit the key.
+      // Before the first epoch, also withdraw the bond, because the administrator could still admit
+      // the key while the bond exists.
       return plan(resign, withdraw(held));
     }
     return held.isListed()
@@ -302,8 +307,9 @@ public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, Brid
   }
 
   /**
-   * Returns a step that also succeeds if an interrupted command's group completes it. The pool
-   * refuses this step's own group while it holds that one.
+   * Returns a step that also succeeds if an interrupted command's group completes it. While algod's
+   * pool holds that earlier group, it refuses the new one, so the step then waits for the earlier
+   * group's effect.
    */
   private static Step resumable(String description, long payment, Step.Check isDone, Work work) {
     Work once =
@@ -324,8 +330,8 @@ public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, Brid
   }
 
   /**
-   * Returns a group that first checks the balance. Each plan's cost is checked alone, so an earlier
-   * one may have used the funds.
+   * Returns a group that checks the balance just before it is sent. A command checks the cost of
+   * each of its plans separately, so an earlier plan may have used the funds.
    */
   private Work affordable(List<Transaction> calls) {
     return owner.group(chain.apps(), calls).after(() -> requireFunds(calls));

@@ -16,12 +16,15 @@ import java.util.Optional;
  * times.
  */
 record EpochEnd(RegistryRules rules, RegistryState state, long now) {
-  /** How long a heartbeat counts. */
+  /** How long a validator counts as running after a heartbeat. */
   static final long AWAKE_SECONDS = Duration.ofDays(1).toSeconds();
 
   private static final long SILENT_SECONDS = Duration.ofDays(30).toSeconds();
 
-  /** An epoch ends early only if one part in this many of the stake comes or goes. */
+  /**
+   * An epoch ends before its maximum length only if at least 1/{@code CHANGE_PARTS} of the stake
+   * joins or leaves.
+   */
   private static final int CHANGE_PARTS = 20;
 
   /**
@@ -78,7 +81,8 @@ record EpochEnd(RegistryRules rules, RegistryState state, long now) {
   }
 
   /**
-   * Returns the stake that needs a heartbeat: over half of all, and over 2/3 without the silent.
+   * Returns how much stake must have a recent heartbeat: over half of {@code counted}, and over 2/3
+   * of what remains of it without the validators that are excluded for long silence.
    */
   private static long needed(long counted, Selection next) {
     long responsive = counted - next.silent();

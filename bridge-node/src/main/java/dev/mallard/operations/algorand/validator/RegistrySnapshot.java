@@ -32,7 +32,7 @@ import java.util.TreeSet;
  * The state of a StakeRegistry application within one epoch.
  *
  * @param now the last block's timestamp, which is the time that the next call sees
- * @param confirmedEpoch the newest epoch that all connected chains have adopted
+ * @param confirmedEpoch the newest epoch whose validator set all connected chains have confirmed
  * @param stakes the current validator set
  * @param hasMoreBonds whether algod listed only some of the bonds
  * @param oldPrograms the release of the programs, if they have known weaknesses
@@ -56,7 +56,10 @@ public record RegistrySnapshot(
    */
   private static final String VERSION = "2.0";
 
-  /** Reads the registry. Algod serves each box at its last round, so a new epoch forces a retry. */
+  /**
+   * Reads the registry. Algod serves each box as of its newest round, so the reads start again if a
+   * new epoch begins between them.
+   */
   public static RegistrySnapshot read(AlgorandChain chain, Optional<BridgeAddress> own)
       throws IOException {
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
@@ -201,7 +204,8 @@ public record RegistrySnapshot(
   }
 
   /**
-   * Returns the allowance for new stake, as the application's {@code _use_allowance} computes it.
+   * Returns how much new stake may be bonded at present, and how fast that cap refills, as the
+   * application's {@code _use_allowance} computes it. Empty if there is no cap.
    */
   private Optional<StakeLimits.Cap> cap() {
     if (state.allowance() == 0 || rules.growthSeconds() == 0) {
