@@ -81,8 +81,9 @@ final class EtcdAccess {
   }
 
   /**
-   * Returns the authentication request. Returns empty if the URL has no user, or only the name of
-   * its certificate's user without a password. Each call reads the password file again.
+   * Returns the authentication request. Returns empty if the URL has no user, or if it has no
+   * password and its user is the one that the client certificate names. Each call reads the
+   * password file again.
    */
   Optional<AuthenticateRequest> login() throws IOException {
     String[] parts = userInfo.split(":", 2);
@@ -187,7 +188,8 @@ final class EtcdAccess {
   }
 
   private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
-    // The store stays in memory, so PKCS12's slow key derivation would protect nothing.
+    // JKS is used instead of PKCS12, whose slow key derivation would protect nothing, because the
+    // store stays in memory.
     KeyStore store = KeyStore.getInstance("JKS");
     store.load(null, null);
     return store;

@@ -109,8 +109,8 @@ public final class EtcdClient implements AutoCloseable {
   }
 
   /**
-   * Reads like {@link #range}. A fixed revision that this member has needs no round trip to the
-   * leader.
+   * Reads like {@link #range}. If a fixed revision is given and this member has reached it, the
+   * member serves the read locally, without a round trip to the Raft leader.
    */
   Reading page(KeyRange keys, int keysMax, long revision) throws IOException {
     try {
@@ -305,13 +305,15 @@ public final class EtcdClient implements AutoCloseable {
    */
   public void flush() throws IOException {
     try {
-      // A negative revision counts as already compacted, so only the final commit happens.
+      // etcd treats a negative revision as already compacted, so this request compacts nothing, and
+      // only makes the member commit its buffered writes.
       compact(-1);
     } catch (EtcdException e) {
       if (!e.says(EtcdException.DENIED)) {
         throw e;
       }
-      // Recent releases reserve compaction for root, but commit at once when a lease is removed.
+      // Recent etcd releases allow compaction only for the role root. They also commit at once when
+      // a lease is revoked, so grant a lease and revoke it.
       revokeIfUnused(grant(0, RESPONSE_TIMEOUT.toSeconds()));
     }
   }
@@ -352,7 +354,10 @@ public final class EtcdClient implements AutoCloseable {
     return parse(method, send(method.name(), request.toByteArray(), timeout));
   }
 
-  /** A request is no stall before its timeout, which is long for maintenance. */
+  /**
+   * Sends a request, and tells the node's watchdog not to count it as stalled before its timeout,
+   * which is long for a compaction or a defragmentation.
+   */
   private byte[] send(String method, byte[] request, Duration timeout) throws IOException {
     return Fence.request(timeout, () -> channel.call(method, request, timeout));
   }

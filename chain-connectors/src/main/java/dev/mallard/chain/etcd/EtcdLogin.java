@@ -17,12 +17,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It logs in before a connection's first call, because etcd would otherwise act for the user
  * that a client certificate names. A token is never used on another connection: the member may have
- * been restored from a snapshot in between, and would then hold the call instead of rejecting it.
+ * been restored from a snapshot in between, and would then let a call with the old token hang
+ * instead of rejecting it.
  */
 final class EtcdLogin {
   private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
-  /** While etcd's authentication is off, the login is repeated this often, to notice its start. */
+  /**
+   * While etcd's authentication is off, the login is repeated at this interval, to notice when it
+   * is switched on.
+   */
   private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(5);
 
   private final EtcdAccess access;
@@ -61,7 +65,10 @@ final class EtcdLogin {
     }
   }
 
-  /** Discards a token if it may have caused etcd's refusal, and returns whether it may have. */
+  /**
+   * Returns whether a missing or outdated token may have caused etcd's refusal. If so, discards the
+   * token, so that the next call logs in again.
+   */
   boolean discardAfter(String token, EtcdException refusal) {
     boolean isCause =
         Stream.of(

@@ -24,8 +24,9 @@ public final class EtcdMembers {
   private static final int MEMBERS_MAX = 100;
 
   /**
-   * Announces that this node reads block format 2, and tells a promotion which bundles it holds.
-   * The {@code mirror promote} of release 0.5.0 ignores the reports of a node with any other text.
+   * The text by which a node announces two abilities: it reads block format 2, and it reports its
+   * unapplied bundles before a mirror's standby cluster becomes the primary. The command {@code
+   * mirror promote} of release 0.5.0 ignores the reports of a node with any other text.
    */
   private static final String FORMAT = "2 reports";
 

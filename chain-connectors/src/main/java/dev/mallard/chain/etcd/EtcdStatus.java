@@ -27,7 +27,10 @@ public record EtcdStatus(
     alarms = List.copyOf(alarms);
   }
 
-  /** Returns a warning if this release's watches can omit a deletion at the compaction revision. */
+  /**
+   * Returns a warning if this etcd version has the bug by which a watch can omit a deletion at the
+   * revision that is being compacted.
+   */
   public Optional<String> versionWarning() {
     Matcher parts = Pattern.compile("3\\.([45])\\.(\\d{1,4})").matcher(version);
     if (!parts.lookingAt()) {

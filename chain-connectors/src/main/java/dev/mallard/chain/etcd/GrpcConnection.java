@@ -172,7 +172,10 @@ final class GrpcConnection {
     activeCalls++;
   }
 
-  /** Ends a counted call. Only a caller that does not make its call must do this itself. */
+  /**
+   * Ends one active call. {@link #call} and {@link #stream} arrange this themselves, so only a
+   * caller that acquires the connection and then makes no call must use it.
+   */
   synchronized void release() {
     if (--activeCalls == 0 && isRetired) {
       close();

@@ -16,13 +16,22 @@ import org.apache.tuweni.bytes.Bytes;
  * number. Large values may follow small ones, so a page is read in several small requests.
  */
 public final class RangePager {
-  /** With values of 1.5 MiB, etcd loads about 50 MiB for a request of this many keys. */
+  /**
+   * The most keys that one request asks for. Even with values of 1.5 MiB, etcd then loads only
+   * about 50 MiB.
+   */
   static final int REQUEST_KEYS_MAX = 32;
 
-  /** A page ends once it has this size. */
+  /**
+   * The size in bytes at which a page of results is returned, even if it has fewer keys than
+   * requested.
+   */
   private static final long PAGE_BYTES = 1 << 20;
 
-  /** A window is read to its end, without a new estimate, if it has at most this many keys left. */
+  /**
+   * If the requested sub-range has at most this many keys left, it is read to its end, without
+   * estimating a new sub-range.
+   */
   private static final int WINDOW_KEYS_MAX = 512;
 
   /**

@@ -76,7 +76,7 @@ public final class Applier implements Recipient {
   /**
    * Returns whether the ledger stores digests instead of payloads for the stream to the given
    * chain. That switch happens only after all local nodes are upgraded, so it also shows that they
-   * all support {@link Staging}.
+   * can all set changes aside until a snapshot is complete ({@link Staging}).
    */
   private boolean hasSwitchedToDigests(RsmId source) throws IOException {
     if (!switchedToDigests.contains(source) && ledgerClient.digestsFrom(source).isPresent()) {
@@ -98,9 +98,9 @@ public final class Applier implements Recipient {
     }
 
     /**
-     * Applies the entries and returns their outcomes. Returns empty if this cluster is a copy and
-     * an entry's payload was lost. {@link #resynchronize} has then replaced the rules, so the
-     * caller must make another attempt.
+     * Applies the entries and returns their outcomes. Returns empty if this cluster is a mirror's
+     * standby copy and an entry's payload was lost. {@link #resynchronize} has then replaced the
+     * rules, so the caller must make another attempt.
      */
     Optional<List<Outcome>> execute(List<OutboxEntry> entries) throws IOException {
       writer.begin(entries.getFirst().index());

@@ -11,7 +11,8 @@ import java.util.Optional;
  * @param isSnapshot whether the changes are a page of a snapshot, in key order
  * @param snapshotAt the snapshot's revision; 0 if the batch is not part of a snapshot, or comes
  *     from an older node that does not send this field
- * @param reached the receiver's recovery point after it has applied all the changes
+ * @param reached how far the receiver is in the sender's history once it has applied all the
+ *     changes
  */
 record Batch(List<Change> changes, boolean isSnapshot, long snapshotAt, RecoveryPoint reached) {
   /**
@@ -32,8 +33,8 @@ record Batch(List<Change> changes, boolean isSnapshot, long snapshotAt, Recovery
   }
 
   /**
-   * Returns the recovery point of a receiver that started at {@code before} and has applied the
-   * first {@code applied} changes.
+   * Returns how far a receiver is in the sender's history, if it started at {@code before} and has
+   * applied the first {@code applied} changes.
    */
   RecoveryPoint pointAfter(int applied, RecoveryPoint before) {
     if (applied == changes.size()) {

@@ -15,9 +15,9 @@ public record Capacity(EtcdStatus status) {
   private static final int FILE_PERCENT_MAX = 97;
 
   /**
-   * Space for the next outgoing payload, and for a few earlier ones, because the file size that
-   * etcd reports lags behind its writes. With a small quota, these exceed the margin that {@link
-   * #FILE_PERCENT_MAX} leaves.
+   * The free space to keep for the next outgoing payload, and for a few earlier ones, because the
+   * file size that etcd reports lags behind its writes. With a small quota, this is more than the
+   * margin that {@link #FILE_PERCENT_MAX} leaves.
    */
   private static final long HEADROOM_BYTES = 4L * LedgerMessage.PAYLOAD_BYTES_MAX;
 

@@ -17,16 +17,16 @@ import java.util.List;
  */
 final class ChangeFeed implements AutoCloseable {
   /**
-   * If a mirror's copy receives at least this many changes between two calls of {@link #readLimit},
-   * the feed temporarily watches only the bridge's own keys, to reduce the load.
+   * If a mirror's standby cluster receives at least this many changes between two calls of {@link
+   * #readLimit}, the feed temporarily watches only the bridge's own keys, to reduce the load.
    */
   private static final int BUSY_CHANGES = 200;
 
   private static final long NARROW_WATCH_MILLIS = 10_000;
 
   /**
-   * How long the feed of a mirror's copy watches all keys, rather than only the bridge's own, after
-   * it has detected a client's write to the copy.
+   * How long the feed of a mirror's standby cluster watches all keys, rather than only the bridge's
+   * own, after it has detected a client's write to that cluster.
    */
   private static final long WIDE_WATCH_MILLIS = 60_000;
 
@@ -76,10 +76,10 @@ final class ChangeFeed implements AutoCloseable {
 
   /**
    * Returns the revision up to which the caller should read, and chooses which keys to watch. While
-   * a mirror's copy applies many changes, watching all keys would stream every applied value back
-   * to this node. The feed then watches only the bridge's own keys, and the result is the revision
-   * in which changes were last applied. A client's write is still detected, as a gap in the watched
-   * revisions.
+   * a mirror's standby cluster applies many changes, watching all keys would stream every applied
+   * value back to this node. The feed then watches only the bridge's own keys, and the result is
+   * the revision in which changes were last applied. A client's write is still detected, as a gap
+   * in the watched revisions.
    */
   long readLimit(Sharing.State state, long now) throws IOException {
     nowMillis = now;
@@ -94,7 +94,10 @@ final class ChangeFeed implements AutoCloseable {
     return isWatchingOwnKeysOnly ? state.appliedRevision() : state.revision();
   }
 
-  /** Returns whether this cluster is a copy that currently applies many changes. */
+  /**
+   * Returns whether this cluster is a mirror's standby that is applying so many changes that the
+   * feed watches only the bridge's own keys.
+   */
   boolean isBusyCopy() {
     return isWatchingOwnKeysOnly;
   }

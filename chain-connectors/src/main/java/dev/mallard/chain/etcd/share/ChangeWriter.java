@@ -28,7 +28,10 @@ import org.apache.tuweni.bytes.Bytes;
 final class ChangeWriter {
   private static final int ATTEMPTS_MAX = 1_000;
 
-  /** A database page has 4 KiB and at least two keys, so a key leaves at most this much unused. */
+  /**
+   * The most space that one stored key can waste in etcd's database file, whose pages have 4 KiB
+   * and hold at least two keys.
+   */
   private static final int UNUSED_BYTES_MAX = 2_048;
 
   private final Sharing sharing;
@@ -113,10 +116,11 @@ final class ChangeWriter {
   /**
    * Applies the batch in the delivery's next entry, or sets it aside ({@link Staging}). A batch is
    * set aside if earlier batches already are, or if {@code mayStage} is true and applying it would
-   * take a consistent copy through a state that the primary never had. Some writes may stay
-   * buffered until the next commit.
+   * take a mirror's consistent standby cluster through a state that the primary never had. Some
+   * writes may stay buffered until the next commit.
    *
-   * @param mayStage whether this cluster is a copy whose nodes all support {@link Staging}
+   * @param mayStage whether this cluster is such a standby, and its nodes all support {@link
+   *     Staging}
    */
   void write(Batch batch, boolean mayStage) throws IOException {
     boolean isWhole = progress.point().isWhole() && progress.point().term() == rules.term();
@@ -193,8 +197,9 @@ final class ChangeWriter {
     }
     Staging staging = withBatch(needed, pages.size(), growth.entryBytes() + diff.replacedBytes());
     if (staging.isComplete() && staging.pages() > 0) {
-      // The replay cannot be undone. Until these pages are stored, the old revision can be
-      // promoted.
+      // Applying the staged changes cannot be undone once it has begun, so check first that it has
+      // the space to finish. Until these last pages are stored, a failover can still use the
+      // cluster's old, consistent state.
       space.reserveReplay(staging, growth);
     }
     long firstPage = progress.staging().pages();
@@ -214,13 +219,17 @@ final class ChangeWriter {
     }
   }
 
-  /** Returns the staging with one more batch, whose replay frees {@code freedBytes}. */
+  /**
+   * Returns the {@link Staging} record after one more batch has been set aside. Applying that batch
+   * later will free {@code freedBytes}.
+   */
   private Staging withBatch(Batch batch, int pages, long freedBytes) {
     FileGrowth write = FileGrowth.NONE;
     long storedBytes = 0;
     for (Change change : batch.changes()) {
       int bytes = pending.bytes(change, rules.keysOf(change));
-      // A transaction's size is limited, but any of the changes may be part of it.
+      // Estimate the largest transaction that will apply these changes. Its size is capped, but it
+      // may include any of them, even the largest.
       write =
           new FileGrowth(
               Math.min(write.plus(bytes).entryBytes(), PendingWrites.BYTES_MAX),
@@ -261,7 +270,10 @@ final class ChangeWriter {
     commit();
   }
 
-  /** Returns the next staged page. It is missing if another writer has replayed it. */
+  /**
+   * Returns the next stored part of the staged changes. If it is missing, another writer has
+   * already applied it, which is a write conflict.
+   */
   private Bytes takePage(KeyCursor pages, long page) throws IOException {
     if (pages.hasNext()) {
       KeyValue stored = pages.take();
@@ -272,7 +284,10 @@ final class ChangeWriter {
     throw new WriteConflictException();
   }
 
-  /** Commits the buffered changes of a replay, and deletes the pages that they complete. */
+  /**
+   * Commits the staged changes that have been buffered for applying. The same transaction deletes
+   * the stored pages whose changes are then all applied.
+   */
   private void commitReplayed() throws IOException {
     KeyRange done =
         new KeyRange(
@@ -287,14 +302,15 @@ final class ChangeWriter {
 
   /**
    * Stores new sharing rules, and discards any changes that were set aside for later ({@link
-   * Staging}). This writer must not be used afterwards. New rules trigger a snapshot; a consistent
-   * copy whose prefixes are unchanged keeps its {@link RecoveryPoint} until that snapshot is
-   * complete, so it can still be promoted.
+   * Staging}). This writer must not be used afterwards. New rules trigger a snapshot; a mirror's
+   * consistent standby cluster whose prefixes are unchanged keeps its {@link RecoveryPoint} until
+   * that snapshot is complete, so that it can still take over as the primary.
    */
   void declare(Rules next, Consumer<Transaction> extraWrites) throws IOException {
     RecoveryPoint point = progress.point();
     if (point.term() != rules.term()) {
-      // The recovery point belongs to earlier rules, which may have shared other prefixes.
+      // The recorded progress in the sender's history belongs to earlier rules, which may have
+      // shared other prefixes, so it is reset.
       point = new RecoveryPoint(0, 0, /* isWhole= */ false, 0);
     } else if (next.isCopy() && next.shares().equals(rules.shares()) && point.isWhole()) {
       point = point.withTerm(next.term());
@@ -340,20 +356,21 @@ final class ChangeWriter {
   }
 
   /**
-   * Compares a snapshot page with the copy's current keys. Most changes in a page delete key ranges
-   * that are already empty on the copy, or set values that the copy already has. Skipping them
-   * saves time and quota.
+   * Compares one batch of a snapshot with the current keys of a mirror's standby cluster, the copy.
+   * Most of its changes delete key ranges that are already empty on the copy, or set values that
+   * the copy already has. Skipping them saves time and quota.
    *
    * @param isNeeded selects the changes that may alter the copy
    * @param replacedBytes the size of the keys and values that those changes overwrite
    */
   record PageDiff(Predicate<Change> isNeeded, long replacedBytes) {
-    /** The result for changes that were not compared. */
+    /** The result for changes that were not compared, which treats every change as needed. */
     static final PageDiff UNKNOWN = new PageDiff(change -> true, 0);
 
     /**
-     * Compares a page. Writes of leased keys and refused changes are always selected. The page must
-     * be in ascending key order, and all its keys must lie under one shared prefix.
+     * Compares one batch of a snapshot with the local keys. Writes of leased keys, and changes that
+     * were too long to replicate, always count as needed. The batch must be in ascending key order,
+     * and all its keys must lie under one shared prefix.
      */
     static PageDiff of(Sharing sharing, Rules rules, List<Change> page) throws IOException {
       NavigableMap<Key, Change> byKey = new TreeMap<>();

@@ -81,7 +81,10 @@ public final class Clerk implements AutoCloseable {
     this.pruner = new LedgerPruner(ledgerClient);
   }
 
-  /** Lets this node tell a promotion which bundles it holds. Call it before {@link #start}. */
+  /**
+   * Supplies the state of the incoming streams, so that this node can report its unapplied bundles
+   * to {@code mallard mirror promote} before a failover. Call it before {@link #start}.
+   */
   public void observe(Function<RsmId, Optional<IncomingStream>> incoming) {
     streams = Optional.of(incoming);
   }
@@ -142,7 +145,10 @@ public final class Clerk implements AutoCloseable {
     return ROUND_INTERVAL;
   }
 
-  /** Returns whether the cluster is a copy, or its promotion still has keys to attach to leases. */
+  /**
+   * Returns whether this node must reclaim storage itself: the cluster is a mirror's standby, or
+   * has become the primary and still has keys to attach to their leases.
+   */
   private boolean needsSpace() throws IOException {
     for (SharingStatus status : statuses) {
       if (status.rules().isCopy()
@@ -282,8 +288,9 @@ public final class Clerk implements AutoCloseable {
   }
 
   /**
-   * Tells a promotion which bundles this node holds. For a while after each probe, it writes a
-   * report to etcd in every round; {@link NodeReports} reads them. Not thread-safe.
+   * Reports which bundles this node holds, so that {@code mallard mirror promote} can check that a
+   * failover loses no change. For a while after that command has asked, it writes a report to etcd
+   * in every iteration of the background loop; {@link NodeReports} reads them. Not thread-safe.
    */
   static final class NodeReporter {
     private static final Duration REPORTING_TIME = QuietCheck.TIMEOUT.plus(QuietCheck.GRACE);

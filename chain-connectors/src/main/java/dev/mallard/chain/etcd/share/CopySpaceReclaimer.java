@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps one etcd member of a mirror's copy within its storage quota, by compacting and
- * defragmenting it. A primary is compacted by its clients, such as Kubernetes, but a copy may have
- * no such client. Thread-safe.
+ * Keeps one etcd member of a mirror's standby cluster, the copy, within its storage quota, by
+ * compacting and defragmenting it. A primary is compacted by its clients, such as Kubernetes, but a
+ * copy may have no such client. Thread-safe.
  *
  * <p>A write is preceded by a reservation of its estimated {@link FileGrowth}. The file size that
  * etcd reports omits buffered writes, so near the quota etcd is first made to commit them. Nothing
@@ -25,7 +25,7 @@ final class CopySpaceReclaimer {
 
   /**
    * The etcd member's storage usage is checked again after every {@code quota / CHECKS_PER_QUOTA}
-   * bytes of estimated growth. Every node of the copy has this allowance.
+   * bytes of estimated growth. Each bridge node of the cluster counts only its own writes.
    */
   private static final int CHECKS_PER_QUOTA = 256;
 
@@ -35,15 +35,21 @@ final class CopySpaceReclaimer {
    */
   private static final int HISTORY_DIVISOR = 16;
 
-  /** New changes leave room in which a replay or a promotion can finish. */
+  /**
+   * The limit for newly arriving changes. It is lower than {@link #FINISHING}, to leave space for
+   * finishing staged changes ({@link Staging}) or a failover.
+   */
   private static final Limit NEW_CHANGES = new Limit(95, 90);
 
   private static final Limit FINISHING = new Limit(99, 99);
 
-  /** An allowance for other nodes' writes that etcd has not yet committed to its file. */
+  /** A margin for other bridge nodes' writes that etcd has not yet committed to its file. */
   private static final long OTHERS_UNFLUSHED_BYTES = 64 << 20;
 
-  /** A defragmentation may take this long, and a second more for each MiB, up to the maximum. */
+  /**
+   * How long another member's defragmentation may take before its lock counts as abandoned: this
+   * time plus a second for each MiB in use, up to {@link #TURN_MAX}.
+   */
   private static final Duration TURN_MIN = Duration.ofSeconds(30);
 
   private static final Duration TURN_MAX = Duration.ofMinutes(10);
@@ -58,7 +64,10 @@ final class CopySpaceReclaimer {
   /** The growth from this instance's writes that the reported file size may not include yet. */
   private long unflushedBytes;
 
-  /** The size of the large leaves that the next compaction is expected to copy. */
+  /**
+   * The bytes by which the next compaction is expected to grow the file, because it copies the B+
+   * tree leaves that hold large values.
+   */
   private long compactionBytes;
 
   private FileGrowth lastWrite = FileGrowth.NONE;
@@ -88,8 +97,8 @@ final class CopySpaceReclaimer {
   /**
    * Ensures capacity for a write of the given size, reclaiming space if necessary.
    *
-   * @throws IOException if the write does not fit; the copy then keeps its recovery point and can
-   *     still be promoted
+   * @throws IOException if the write does not fit; the cluster then keeps its present state, and
+   *     can still take over as the primary
    */
   synchronized void reserve(FileGrowth write) throws IOException {
     if (write.bytes() <= uncheckedBytes) {
@@ -101,14 +110,17 @@ final class CopySpaceReclaimer {
     record(write);
   }
 
-  /** Ensures that a replay can finish, before its last pages are stored. */
+  /**
+   * Ensures that there is space to apply all staged changes ({@link Staging}). Call it before their
+   * last pages are stored, after which applying them cannot be stopped.
+   */
   synchronized void reserveReplay(Staging staging, FileGrowth lastPages) throws IOException {
     require(staging.growthBytes() + lastPages.bytes() + staging.writeGrowthMax(), NEW_CHANGES);
   }
 
   /**
-   * Reclaims space for a write of a replay or a promotion. Such a write is attempted even if it
-   * seems not to fit, because the copy is unusable until that work has finished.
+   * Reclaims space for a write that a failover needs. The caller attempts the write even if it
+   * seems not to fit, because the standby cluster is unusable until that work has finished.
    */
   synchronized void makeRoomToFinish(FileGrowth write) throws IOException {
     uncheckedBytes = 0;
@@ -117,8 +129,9 @@ final class CopySpaceReclaimer {
   }
 
   /**
-   * Reclaims space for a write of a replay. A user who may not do that stops before the quota, and
-   * leaves the rest to a promotion, which could clear the alarm of only one member.
+   * Reclaims space for a write that applies staged changes ({@link Staging}). If the etcd user may
+   * not compact, this throws before the quota is reached, and leaves the rest to {@code mallard
+   * mirror promote}. That command could clear a full cluster's alarm on only one member.
    */
   synchronized void makeRoomToReplay(FileGrowth write) throws IOException {
     long bytes = bytesFor(write);
@@ -147,7 +160,8 @@ final class CopySpaceReclaimer {
   }
 
   /**
-   * Reads the member's size, after a flush if buffered writes could decide whether a write fits.
+   * Reads the member's storage usage. If its buffered writes could decide whether the wanted bytes
+   * fit, it first makes etcd commit them to the file.
    */
   private Capacity measure(long wantedBytes, Limit limit) throws IOException {
     Capacity reported = new Capacity(etcd.status());

@@ -17,11 +17,15 @@ import java.util.function.LongSupplier;
  * two at once can cost the quorum. Not thread-safe.
  *
  * <p>The lock is needed most under a {@code NOSPACE} alarm, when etcd accepts only deletions. So it
- * consists of numbered keys, the tickets, which are written in advance. The lock is free while the
- * lowest ticket is even. Whoever deletes that ticket holds the lock, until the next one is deleted.
+ * consists of numbered keys, called tickets, which are written in advance. The lock is free while
+ * the lowest ticket's number is even. The node that deletes that ticket holds the lock, and
+ * releases it by deleting the following odd ticket.
  */
 final class DefragmentLock {
-  /** How many tickets are written at once, and the fewest that are kept. It must be even. */
+  /**
+   * How many tickets, the lock's numbered keys, are written at once. More are written when fewer
+   * than this are left. It must be even, because each use of the lock deletes two.
+   */
   private static final int TICKETS = 16;
 
   private static final long NONE = -1;
@@ -31,15 +35,24 @@ final class DefragmentLock {
   private final Key counterKey;
   private final LongSupplier nanoClock;
 
-  /** The odd ticket whose deletion ends this instance's turn. */
+  /**
+   * The number of the key that this instance deletes to release the lock, or {@code NONE} if it
+   * does not hold the lock.
+   */
   private long held = NONE;
 
-  /** The odd ticket of another holder, and when this instance first saw it. */
+  /**
+   * The number of the key whose deletion will end another node's hold of the lock, and when this
+   * instance first saw it.
+   */
   private long awaited = NONE;
 
   private long awaitedNanos;
 
-  /** A request that the member continues even if its client stops waiting. */
+  /**
+   * A request, such as a defragmentation, that the etcd member continues even if its client stops
+   * waiting.
+   */
   interface Maintenance {
     void run() throws IOException;
   }
@@ -51,7 +64,10 @@ final class DefragmentLock {
     this.nanoClock = nanoClock;
   }
 
-  /** Writes further tickets if few are left, and etcd has space for them. */
+  /**
+   * Writes more of the numbered keys that each use of the lock deletes, if few are left and etcd
+   * has space for them.
+   */
   void refill() throws IOException {
     if (tickets().count() >= TICKETS) {
       return;
@@ -75,8 +91,9 @@ final class DefragmentLock {
   }
 
   /**
-   * Takes the lock, or returns false if another holds it. If etcd is full and has no ticket, this
-   * returns true, because only defragmentation can make the cluster writable again.
+   * Takes the lock, or returns false if another node holds it. If etcd is full and none of the
+   * lock's keys are left, this returns true without locking, because only defragmentation can make
+   * the cluster writable again.
    *
    * @param turnMax the time after which a holder is assumed to have crashed
    */
@@ -102,7 +119,8 @@ final class DefragmentLock {
 
   /**
    * Runs a request, and releases the lock once etcd has responded. Without a response, as after an
-   * interrupt, the member may still be busy, so the turn is left to expire like a crashed holder's.
+   * interrupt, the member may still be busy, so the lock stays taken until other nodes time it out,
+   * as after a crash.
    */
   void releaseAfter(Maintenance request) throws IOException {
     long ticket = held;
@@ -118,7 +136,9 @@ final class DefragmentLock {
     }
   }
 
-  /** Releases the lock if this instance holds it. After a failure, a later call releases it. */
+  /**
+   * Releases the lock if this instance holds it. If the release fails, the next call tries again.
+   */
   void release() throws IOException {
     if (held != NONE) {
       etcd.delete(key(held));

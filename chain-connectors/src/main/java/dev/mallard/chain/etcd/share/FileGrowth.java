@@ -16,12 +16,18 @@ record FileGrowth(long entryBytes, long largestBytes) {
   /** The bytes that etcd stores with each key: its revisions, and an index entry. */
   static final int KEY_OVERHEAD_BYTES = 64;
 
-  /** The file's pages may be only half full. */
+  /**
+   * The factor by which the file can grow more than the written data, because its pages may be only
+   * half full.
+   */
   static final int OVERHEAD_FACTOR = 2;
 
   private static final int LEAF_ENTRIES = 4;
 
-  /** Copies of smaller entries fit into the part of the quota that is always kept free. */
+  /**
+   * The size from which an entry counts as large. etcd's repeated copies of smaller entries are
+   * ignored, because they fit into the part of the quota that is always kept free.
+   */
   private static final int LARGE_ENTRY_BYTES = 64 << 10;
 
   /** Returns the estimate with one more entry, whose key and value have the given size. */
@@ -39,12 +45,18 @@ record FileGrowth(long entryBytes, long largestBytes) {
     return OVERHEAD_FACTOR * entryBytes + laterBytes();
   }
 
-  /** Returns the growth that follows when later writes copy the last leaf. */
+  /**
+   * Returns the growth that later writes cause, because each copies the B+ tree leaf that holds
+   * this transaction's last entries.
+   */
   long laterBytes() {
     return (LEAF_ENTRIES - 1) * leafBytes();
   }
 
-  /** Returns the size of the largest leaf, or 0 if all entries are small. */
+  /**
+   * Returns the most bytes of this transaction's entries that one B+ tree leaf can hold, or 0 if
+   * all entries are small.
+   */
   long leafBytes() {
     return largestBytes < LARGE_ENTRY_BYTES ? 0 : Math.min(entryBytes, LEAF_ENTRIES * largestBytes);
   }

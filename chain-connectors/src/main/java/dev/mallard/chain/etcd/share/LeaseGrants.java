@@ -15,13 +15,17 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Grants the leases that a cluster only recorded while it was a copy ({@link Leases}), each with
- * its full TTL, and attaches their keys. After a crash, another instance resumes the work.
+ * Creates the etcd leases when a mirror's standby cluster becomes the primary. Until then they were
+ * only recorded ({@link Leases}). It grants each with its full TTL, and attaches its keys. After a
+ * crash, another instance resumes the work.
  */
 final class LeaseGrants {
   private static final int PAGE_KEYS = 64;
 
-  /** Attaching a key stores its value again, so a transaction is limited in bytes too. */
+  /**
+   * The most bytes of keys and values that one transaction attaches to leases. A limit on keys is
+   * not enough, because attaching a key stores its value again.
+   */
   private static final int PAGE_BYTES = 1 << 18;
 
   /** The longest TTL that etcd grants. */
@@ -63,7 +67,8 @@ final class LeaseGrants {
     for (KeyValue stored : notes) {
       Key key = stored.key().after(prefix);
       SharingProto.LeaseNote note = Leases.read(stored);
-      // The note of a key that was written again may describe an earlier grant of its lease.
+      // Skip a key that was written again after its lease was recorded, because the record may
+      // describe an earlier grant of that lease.
       if (current.revisionOf(key) == stored.revision()) {
         if (leases.add(note.getLease())) {
           grant(key, note);
@@ -77,7 +82,10 @@ final class LeaseGrants {
     etcd.commit(writes);
   }
 
-  /** Grants a lease. A former primary may still have its id, from a grant with another TTL. */
+  /**
+   * Grants a lease with its recorded id and TTL. If this cluster was once the primary, a lease with
+   * that id may still exist, possibly with another TTL.
+   */
   private void grant(Key key, SharingProto.LeaseNote note) throws IOException {
     long lease = note.getLease();
     long seconds = Math.clamp(note.getSeconds(), 1, SECONDS_MAX);
@@ -85,7 +93,8 @@ final class LeaseGrants {
     try {
       etcd.grant(lease, seconds);
       if (!isFirst && note.getSeconds() != 0) {
-        // Its owner can renew the new grant, and so would not notice the loss.
+        // The lease was granted earlier in this run, and has expired since. Report that, because
+        // its owner can renew the new grant, and so would not notice the deleted keys.
         findings.add(
             key,
             "its lease "

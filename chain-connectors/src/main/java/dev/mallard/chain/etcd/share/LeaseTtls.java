@@ -40,20 +40,25 @@ final class LeaseTtls {
       return known.seconds();
     }
     long seconds = etcd.leaseSeconds(lease);
-    // A new or deposed leader may not know a lease yet. The read of the key waits for the current
-    // leader. If the lease stays unknown, the key has outlived it, which must not stop the mirror.
+    // Retry if the lease seems to have ended while its key is unchanged, because a new or deposed
+    // Raft leader may not know the lease yet. Reading the key waits for the current leader. If the
+    // lease stays unknown, the result is 0, so that replication goes on.
     for (int retry = 0; seconds == 0 && retry < RETRIES_MAX && isUnchanged(key, written); retry++) {
       seconds = etcd.leaseSeconds(lease);
     }
     if (cache.size() >= CACHE_MAX) {
       cache.clear();
     }
-    // A missing lease says nothing about later writes, because the leader may have lagged.
+    // If the lease was not found, cache that only for writes up to this one. The Raft leader may
+    // have lagged, so a later write needs a new look-up.
     cache.put(lease, new Lookup(seconds, seconds == 0 ? written : reached));
     return seconds;
   }
 
-  /** Returns whether a key still has the given write, and so that write's lease has not ended. */
+  /**
+   * Returns whether the key was last written in the given revision. If so, that write's lease has
+   * not ended, because its end would have deleted the key.
+   */
   boolean isUnchanged(Key key, long written) throws IOException {
     return etcd.read(List.of(), List.of(key), EtcdClient.NOW).revisionOf(key) == written;
   }

@@ -9,10 +9,10 @@ import java.io.IOException;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Defers leases on a mirror's copy. Keys never expire on the copy: when a lease expires on the
- * primary, the deletions are replicated. For each leased key, the copy stores a note with the
- * lease's id and TTL, and it grants the leases when it is promoted. The leases keep their ids, so
- * that clients can keep renewing them after a failover.
+ * Defers etcd leases on a mirror's standby cluster, the copy. Keys never expire on the copy: when a
+ * lease expires on the primary, the deletions are replicated. For each leased key, the copy stores
+ * a note with the lease's id and TTL, and it grants the leases when it becomes the primary. The
+ * leases keep their ids, so that clients can keep renewing them after a failover.
  */
 final class Leases {
   private Leases() {}
@@ -22,9 +22,9 @@ final class Leases {
   }
 
   /**
-   * Encodes the note that a copy stores in place of a key's lease: the lease's id and TTL, and the
-   * key's creation revision. The note is written in the same revision as its key, and is valid
-   * until the key changes again.
+   * Encodes the record that a mirror's standby cluster stores in place of a key's lease: the
+   * lease's id and TTL, and the key's creation revision. The record is written in the same revision
+   * as its key, and is valid until the key changes again.
    */
   static Bytes note(Change change) {
     return Protos.bytes(

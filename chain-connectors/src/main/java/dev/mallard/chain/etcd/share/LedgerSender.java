@@ -92,15 +92,17 @@ final class LedgerSender {
    * digests, this method announces that to the other cluster in a {@code hello} message. When the
    * other cluster has announced the same, it switches to digests and repeats the announcement,
    * because an older remote node may have ignored the first. It also sends a {@code hello} when
-   * {@link QuietCheck} wants to test whether the other cluster responds, and to answer such a
-   * probe.
+   * {@link QuietCheck} wants to test whether the other cluster responds, and to answer such a test
+   * by the other cluster.
    */
   void negotiate(Sharing.State state, long now) throws IOException {
     boolean isProbed = state.probeRevision() != probeRevision;
     boolean isDue =
         state.helloRevision() != helloRevision
             || Math.abs(now - polledMillis) >= UPGRADE_POLL_MILLIS;
-    // Answers are not limited by receipts, so another owner's cluster gets none.
+    // Answer the other cluster's liveness tests only within a mirror. No limit on unconfirmed
+    // messages applies to these answers, so another owner's cluster could otherwise flood this
+    // ledger.
     boolean isAsked =
         state.rules().kind() == Rules.Kind.MIRROR
             && state.answerToSend().revision() != answeredRevision;

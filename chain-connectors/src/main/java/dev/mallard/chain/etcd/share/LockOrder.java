@@ -17,11 +17,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Restores the order of lock contenders when a copy is promoted. An etcd lock or election is held
- * by the contender whose key was created first. A copy loses that order, because it applies several
- * of the primary's revisions in one transaction, and writes snapshots in key order. So before the
- * leases are granted, the keys of contenders that are out of order are deleted and recreated. After
- * a crash, another call resumes the work.
+ * Restores the order of lock contenders when a mirror's standby cluster, the copy, becomes the
+ * primary. An etcd lock or election is held by the contender whose key was created first. A copy
+ * loses that order, because it applies several of the primary's revisions in one transaction, and
+ * writes snapshots in key order. So before the leases are granted, the keys of contenders that are
+ * out of order are deleted and recreated. After a crash, another call resumes the work.
  */
 final class LockOrder {
   private LockOrder() {}

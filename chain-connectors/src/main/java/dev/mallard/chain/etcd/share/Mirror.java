@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Starts a mirror between a primary and its copy, and measures its lag. A start can be repeated if
- * it was interrupted.
+ * Starts a mirror, which replicates a primary etcd cluster to a standby cluster, the copy, and
+ * measures its lag. A start can be repeated if it was interrupted.
  */
 public final class Mirror {
   private static final Duration LAG_COUNT_TIMEOUT = Duration.ofSeconds(10);
@@ -83,7 +83,7 @@ public final class Mirror {
   }
 
   /**
-   * The writes and deletions of mirrored keys that a copy lacks.
+   * The writes and deletions of mirrored keys that the standby cluster lacks.
    *
    * @param revisions the number of the primary's revisions that contain these changes
    * @param isExact false if the numbers are lower bounds, because counting timed out or etcd has
@@ -91,7 +91,9 @@ public final class Mirror {
    */
   public record Lag(long changes, long revisions, boolean isExact) {}
 
-  /** Counts the primary's changes after the copy's recovery point. */
+  /**
+   * Counts the primary's changes after the point up to which the standby cluster has applied them.
+   */
   public static Lag lag(Sharing primary, RecoveryPoint copy) throws IOException {
     Sharing.State state = primary.state();
     long deadline = System.nanoTime() + LAG_COUNT_TIMEOUT.toNanos();

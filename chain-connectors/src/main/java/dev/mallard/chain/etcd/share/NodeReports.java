@@ -12,9 +12,11 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Summarizes the reports of the copy's nodes on the stream from the primary.
+ * Summarizes what the bridge nodes of a mirror's standby cluster report about unapplied bundles
+ * from the primary.
  *
- * @param objection why a promotion now could lose a change that can still be applied
+ * @param objection why making the standby the primary now could lose a change that can still be
+ *     applied
  * @param isPrimaryConnected whether any node has a connection to a node of the primary
  */
 record NodeReports(Optional<String> objection, boolean isPrimaryConnected) {
@@ -23,9 +25,9 @@ record NodeReports(Optional<String> objection, boolean isPrimaryConnected) {
   }
 
   /**
-   * Reads the reports that were made at or after a revision. If every node's bundles end where the
-   * ledger's do, none has the next bundle, and so no later one can be applied either. A registered
-   * node without such a report may hold any bundle.
+   * Reads the reports that the nodes made at or after a revision. A failover is safe if no node
+   * holds the bundle after the last applied one, because no later bundle can then be applied
+   * either. A registered node without such a report may hold any bundle.
    */
   static NodeReports read(Sharing copy, long revisionMin) throws IOException {
     long applied = copy.desk().link(copy.other()).accepted().bundles();

@@ -4,7 +4,8 @@ import dev.mallard.chain.generated.sharing.SharingProto;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A cluster's answer to a probe from the other cluster ({@link QuietCheck}).
+ * A cluster's answer to a probe, the message by which a mirror's standby cluster asks for the
+ * primary's current revision before a failover ({@link QuietCheck}).
  *
  * @param probe the probe's id: the asking cluster's revision in which it was made; 0 for none
  * @param revision the answering cluster's revision in which the probe arrived

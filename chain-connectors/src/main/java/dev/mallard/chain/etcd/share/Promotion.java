@@ -11,12 +11,13 @@ import java.util.function.Consumer;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Makes a mirror's copy the primary. It refuses each loss that the operator has not accepted, and
- * can be repeated if it was interrupted.
+ * Performs a failover: makes a mirror's standby cluster, the copy, the primary. It refuses to go on
+ * at any risk of losing data that the operator has not accepted, and can be repeated if it was
+ * interrupted.
  *
  * @param primary the old primary, if it is reachable
  * @param quiet the time for which a primary that still responds must send no changes
- * @param warnings takes what could not be checked
+ * @param warnings receives a message for each thing that could not be checked
  */
 public record Promotion(
     Sharing copy,
@@ -29,17 +30,35 @@ public record Promotion(
 
   private static final Duration LAG_POLL = Duration.ofMillis(200);
 
-  /** A loss that a promotion can cause. */
+  /**
+   * A way in which making the standby cluster the primary can lose data. The operator must accept
+   * each that applies.
+   */
   public enum Risk {
-    /** The old primary is not fenced, so writes that it has accepted or will accept are lost. */
+    /**
+     * Clients' writes to the old primary cannot be blocked, so writes that it has accepted or will
+     * accept are lost.
+     */
     UNFENCED_PRIMARY,
-    /** Changes that the mirror could still apply are lost. */
+    /**
+     * Changes that are on their way from the old primary, and that the standby could still apply,
+     * are lost.
+     */
     CHANGES_IN_FLIGHT,
-    /** The copy's keys match no revision of the primary. */
+    /**
+     * The standby is partway through a snapshot or a large transaction, so its keys match no
+     * revision of the primary.
+     */
     PARTIAL_SNAPSHOT,
-    /** The copy has findings, such as values that were too large to copy. */
+    /**
+     * The standby has recorded keys that may differ from the primary's, such as values that were
+     * too large to replicate.
+     */
     DIFFERING_KEYS,
-    /** Clients start before the {@link RevisionBump}, which can only follow {@link #run}. */
+    /**
+     * Clients start before the cluster's revision is raised ({@link RevisionBump}), so watches that
+     * they resume can miss changes. The bump can only follow {@link #run}.
+     */
     RESUMED_WATCHES;
 
     IOException refusal(String reason) {
@@ -53,10 +72,10 @@ public record Promotion(
   }
 
   /**
-   * Fences the old primary, waits until the copy has its changes, and promotes the copy. No later
-   * change from the old primary is applied.
+   * Blocks clients' writes to the old primary, waits until the standby has its changes, and makes
+   * the standby the primary. No later change from the old primary is applied.
    *
-   * @return the recovery point, up to which the promoted cluster has the old primary's changes
+   * @return the point in the old primary's history up to which the new primary has its changes
    */
   public RecoveryPoint run() throws IOException {
     WriteFence fence = new WriteFence(copy);
@@ -86,14 +105,16 @@ public record Promotion(
       if (primary.isEmpty() || !isCopy) {
         throw failure;
       }
-      // The fence stays in place, because a write that fails may still apply.
+      // The old primary keeps rejecting clients' writes, because the request that makes the standby
+      // the primary may have taken effect despite the error.
       throw new IOException(
           failure.getMessage()
               + ". The primary may still be fenced: repeat this command, or undo that with `mallard mirror start`",
           failure);
     }
     if (isCopy) {
-      // A new instance compacts at once, which frees the pages of a discarded resynchronisation.
+      // Use a new reclaimer, because it does not wait for more history before it compacts. That
+      // frees the space of any staged snapshot that the failover has discarded.
       new CopySpaceReclaimer(copy.ledger()).makeRoomToFinish(FileGrowth.NONE);
     }
     copy.releaseCopy();
@@ -101,8 +122,9 @@ public record Promotion(
   }
 
   /**
-   * Stops the old primary's writes, and returns the copy's state once all of them have arrived, or
-   * empty if the operator does not wait for them. A refusal gives the primary its writes back.
+   * Blocks clients' writes to the old primary, and returns the standby's state once all earlier
+   * writes have arrived, or empty if the operator chose not to wait. If a check fails, the primary
+   * accepts writes again.
    */
   private Optional<Sharing.State> drain(QuietCheck check) throws IOException {
     requireNoFindings();
@@ -142,7 +164,10 @@ public record Promotion(
     }
   }
 
-  /** Returns the old primary if it can be fenced. Throws if not, unless that risk is accepted. */
+  /**
+   * Returns the old primary if clients' writes to it can be blocked. Throws if they cannot, unless
+   * the operator has accepted that risk.
+   */
   private Optional<Sharing> fenceablePrimary() throws IOException {
     String name = "chain " + copy.other();
     String remedy = "give --primary URL to fence it if it is reachable";
@@ -178,7 +203,10 @@ public record Promotion(
             + remedy);
   }
 
-  /** Waits until the copy has every change in the primary's own history, if that can be read. */
+  /**
+   * Waits until the standby has every change in the old primary's history. Does nothing if the old
+   * primary was not given.
+   */
   private void requireNoLag(Duration timeout) throws IOException {
     long begin = System.nanoTime();
     while (primary.isPresent()) {
@@ -217,9 +245,9 @@ public record Promotion(
   }
 
   /**
-   * Makes a copy the primary by reversing the direction of replication for its prefixes, and stores
-   * the {@link RevisionBump} that the operator should then apply. Returns false if the cluster is
-   * not a copy.
+   * Makes the standby cluster the primary by reversing the direction of replication for its
+   * prefixes, and stores the {@link RevisionBump} that the operator should then apply. Returns
+   * false if the cluster is not a standby.
    */
   private boolean makePrimary(Sharing.State state, ChangeWriter writer) throws IOException {
     if (!state.rules().isCopy()) {

@@ -8,40 +8,55 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * Checks before a promotion that no change would be lost that the mirror can still apply.
+ * Checks, before a mirror's standby cluster (the copy) becomes the primary, that no change would be
+ * lost that it can still apply.
  *
- * <p>An idle copy proves nothing, because a full one is idle too. So the check sends a probe. If
- * the primary answers, the copy must reach the revision in the answer. Otherwise each of the copy's
- * nodes must report that it holds no bundle to apply.
+ * <p>An idle copy proves nothing, because a copy that is out of space is idle too. So the check
+ * sends a probe, a message that asks the primary for its revision. If the primary answers, the copy
+ * must reach that revision. Otherwise each of the copy's nodes must report that it holds no bundle
+ * to apply.
  */
 record QuietCheck(Sharing copy, Duration timeout, Consumer<String> warnings) {
-  /** How long the check waits for the nodes to become idle, and for the result of each probe. */
+  /**
+   * How long the check waits for the standby's nodes to become idle, and for the primary to answer
+   * each request for its revision.
+   */
   static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-  /** How much longer it waits if the bundle that a node holds may be only a heartbeat. */
+  /**
+   * How much longer than {@link #TIMEOUT} the check waits while the primary sends heartbeats,
+   * because a node's unapplied bundle may then be just another heartbeat.
+   */
   static final Duration GRACE = Duration.ofSeconds(10);
 
-  /** How long the copy's nodes must write nothing before the first probe is sent. */
+  /**
+   * How long the standby's nodes must write nothing before the primary is first asked for its
+   * revision.
+   */
   private static final Duration IDLE_TIME = Duration.ofMillis(1_200);
 
-  /** How long an answer is awaited even if no node of the primary is connected. */
+  /**
+   * How long the check waits for the primary's answer even if no node of the primary is connected.
+   */
   private static final Duration ANSWER_TIME = Duration.ofSeconds(3);
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-  /** The primary's response to a probe. */
+  /** How the primary reacts when it is asked for its current revision. */
   private enum Response {
-    /** It is silent, or no longer mirrors. */
+    /** The primary is silent, or has stopped mirroring to this cluster. */
     NONE,
-    /** It sends messages, but no answer, for example because the probe does not reach it. */
+    /**
+     * The primary sends messages, but no answer, for example because the request does not reach it.
+     */
     HEARTBEAT,
-    /** It has answered, and the copy has reached the revision in the answer. */
+    /** The primary has answered, and the standby has reached the revision in the answer. */
     CONFIRMATION
   }
 
   /**
-   * Waits until replication is idle, and returns the copy's state then. A primary that responds
-   * must make no change for the {@code quiet} period.
+   * Waits until replication is idle, and returns the standby cluster's state then. A primary that
+   * responds must make no change for the {@code quiet} period.
    */
   Sharing.State await(Duration quiet) throws IOException {
     awaitIdle();
@@ -62,14 +77,17 @@ record QuietCheck(Sharing copy, Duration timeout, Consumer<String> warnings) {
     return idle;
   }
 
-  /** Throws if changes have arrived between two states. */
+  /** Throws if the standby has received changes from the primary between the two states. */
   void requireNoChanges(Sharing.State idle, Sharing.State now) throws IOException {
     if (now.applied().total() != idle.applied().total()) {
       throw refusal("changes from chain " + copy.other() + " are still arriving: stop its writers");
     }
   }
 
-  /** Sends a probe, and waits for its result. Throws if changes may be unapplied. */
+  /**
+   * Asks the primary for its revision, and waits until the standby has reached it, or until the
+   * standby's nodes report nothing left to apply. Throws if changes may be unapplied.
+   */
   private Response probe(Sharing.State idle) throws IOException {
     long probe = copy.etcd().commit(new Transaction().put(copy.probeKey(), "")).orElseThrow();
     long begin = System.nanoTime();
@@ -115,8 +133,8 @@ record QuietCheck(Sharing copy, Duration timeout, Consumer<String> warnings) {
   }
 
   /**
-   * Waits until the copy's nodes are running and have stopped applying entries. If the primary is
-   * the only connected chain, the ledger must also have stopped growing. Otherwise new ledger
+   * Waits until the standby's nodes are running and have stopped applying entries. If the primary
+   * is the only connected chain, the ledger must also have stopped growing. Otherwise new ledger
    * blocks are ignored, because they may stem from another chain's traffic.
    */
   private void awaitIdle() throws IOException {
@@ -142,7 +160,8 @@ record QuietCheck(Sharing copy, Duration timeout, Consumer<String> warnings) {
       throw refusal(
           "no node of the copy is running, and the nodes may hold unapplied changes: start them");
     }
-    // Activity need not mean changes, so the timeout is no refusal. The probe decides.
+    // Return normally after the timeout, because the activity need not be changes to keys. The
+    // request for the primary's revision, which follows, shows whether changes are missing.
   }
 
   private static boolean hasPassed(Duration time, long beginNanos) {

@@ -11,10 +11,10 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The etcd revision bump that a promoted copy needs. A bump raises a cluster's revision number and
- * marks all earlier revisions as compacted. The copy numbers its revisions independently of the
- * primary, so without a bump, a watcher that resumes from a revision of the primary silently misses
- * changes.
+ * The etcd revision bump that a mirror's standby cluster needs after it has become the primary. A
+ * bump raises a cluster's revision number and marks all earlier revisions as compacted. The standby
+ * numbers its revisions independently of the old primary, so without a bump, a watcher that resumes
+ * from a revision of the old primary silently misses changes.
  *
  * @param floor the revision at or above which the cluster counts as bumped
  * @param amount the value for {@code --bump-revision}
@@ -29,13 +29,16 @@ public record RevisionBump(long floor, long amount, boolean isKubernetes) {
   private static final long MARGIN = 1_000_000_000;
 
   /**
-   * A promoted cluster counts as bumped once its revision is this far above both its own revision
-   * at the promotion and the primary's last replicated revision. This is less than {@link #MARGIN},
+   * A new primary counts as bumped once its revision is this far above both its own revision at the
+   * failover and the old primary's last replicated revision. This is less than {@link #MARGIN},
    * because an operator may choose a smaller bump than recommended.
    */
   private static final long MARGIN_MIN = 1_000_000;
 
-  /** Computes the etcd revision bump for a copy that is promoted in the given state. */
+  /**
+   * Computes the etcd revision bump for a standby cluster that becomes the primary in the given
+   * state.
+   */
   static RevisionBump of(Sharing copy, Sharing.State state) throws IOException {
     long primary = state.applied().point().revision();
     boolean isKubernetes =
@@ -48,7 +51,8 @@ public record RevisionBump(long floor, long amount, boolean isKubernetes) {
   }
 
   /**
-   * Returns the etcd revision bump that a promoted cluster still needs, or empty if it needs none.
+   * Returns the etcd revision bump that a cluster still needs after it became the primary, or empty
+   * if it needs none.
    */
   public static Optional<RevisionBump> pending(Sharing sharing) throws IOException {
     EtcdClient.Reading read = sharing.etcd().read(key(sharing));

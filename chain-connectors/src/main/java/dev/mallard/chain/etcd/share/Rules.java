@@ -30,7 +30,7 @@ public record Rules(long term, Kind kind, List<Share> shares, BridgeAddress cont
   public enum Kind {
     /** No keys are shared. */
     NOTHING,
-    /** One cluster is the copy of the other. */
+    /** One cluster, the primary, replicates its keys to a standby cluster, the copy. */
     MIRROR,
     /**
      * Changes are replicated in both directions. Each shared prefix is written either by one of the
@@ -114,7 +114,10 @@ public record Rules(long term, Kind kind, List<Share> shares, BridgeAddress cont
     return shares.stream().anyMatch(share -> share.way() != Share.Way.OUT);
   }
 
-  /** Returns whether this cluster is a mirror's copy. */
+  /**
+   * Returns whether this cluster is a mirror's copy: the standby that receives the primary's
+   * changes.
+   */
   public boolean isCopy() {
     return kind == Kind.MIRROR && isReceiving();
   }

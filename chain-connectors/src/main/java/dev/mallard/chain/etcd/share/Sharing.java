@@ -27,8 +27,8 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
    * @param helloRevision the revision in which that announcement was stored
    * @param probeRevision the revision in which an operator last tested whether the other cluster
    *     responds
-   * @param answer the other cluster's newest answer to such a probe
-   * @param answerToSend this cluster's answer to the other's newest probe
+   * @param answer the other cluster's newest answer to such a test
+   * @param answerToSend this cluster's answer to the other cluster's newest such test
    */
   record State(
       long revision,
@@ -66,7 +66,8 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
 
   /**
    * Declares new sharing rules. The nodes then send the rules to the other cluster, and start
-   * replication with a snapshot. A cluster that stops being a copy accepts writes again.
+   * replication with a snapshot. A cluster that stops being a mirror's standby accepts writes
+   * again.
    *
    * @throws IOException if the rules do not suit the other chain's kind, or {@link #checkPrefixes}
    *     rejects them
@@ -99,9 +100,9 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
   }
 
   /**
-   * Makes a former copy usable by clients: restores the order of locks, grants the leases, and
-   * gives clients their write permissions back, except under prefixes that are still mirrored from
-   * a third cluster.
+   * Makes a cluster that was a mirror's standby usable by clients: restores the order of locks,
+   * grants the leases, and gives clients their write permissions back, except under prefixes that
+   * are still mirrored from a third cluster.
    */
   void releaseCopy() throws IOException {
     LockOrder.restore(this);
@@ -180,8 +181,8 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
   }
 
   /**
-   * Returns whether this cluster is no copy, but still lacks its leases or its clients'
-   * permissions.
+   * Returns whether this cluster has stopped being a mirror's standby, but its keys still lack
+   * their leases, or its clients their write permissions.
    */
   public boolean isPromotionUnfinished() throws IOException {
     WriteFence fence = new WriteFence(this);

@@ -83,7 +83,8 @@ public record SharingStatus(
     if (!state.rules().isCopy() && sharing.isPromotionUnfinished()) {
       Capacity capacity = sharing.capacity();
       if (capacity.hasNoSpaceAlarm()) {
-        // The alarm comes first, because it can stop the repeated command too.
+        // Report etcd's alarm first, because it would also make a repeat of the unfinished command
+        // fail.
         return capacity.trouble(state.rules().isSending());
       }
       return Optional.of(
@@ -164,7 +165,8 @@ public record SharingStatus(
 
   /**
    * Deletes the per-key problem records that this status lists, except those that have changed
-   * since it was read. Also deletes the reminder that a promoted copy needs a {@link RevisionBump}.
+   * since it was read. Also deletes the reminder that a standby cluster which has become the
+   * primary needs a {@link RevisionBump}.
    */
   public void dismiss(Sharing sharing) throws IOException {
     Transaction writes = new Transaction().delete(KeyRange.of(RevisionBump.key(sharing)));

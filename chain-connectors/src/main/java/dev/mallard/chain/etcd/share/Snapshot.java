@@ -28,12 +28,15 @@ final class Snapshot {
   private static final int PAGE_KEYS_MIN = 4;
   private static final int PAGE_KEYS_MAX = 1_024;
 
-  /** A mirror's page has up to two changes for each key, within {@link Batch#CHANGES_MAX}. */
+  /**
+   * The most keys in one batch of a mirror's snapshot. Each key adds up to two changes, its value
+   * and the deletion of the range before it, and all must fit into {@link Batch#CHANGES_MAX}.
+   */
   private static final int MIRROR_PAGE_KEYS_MAX = 4_096;
 
   /**
-   * The intended size of a page. It leaves a margin, because keys that exceed a batch are read
-   * again.
+   * The intended size of one read of a snapshot. It is well below a batch's maximum, because keys
+   * that do not fit into the batch must be read again.
    */
   private static final long PAGE_BYTES = 1 << 20;
 

@@ -9,10 +9,10 @@ import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Tracks a snapshot or a large transaction that a mirror's copy receives in several parts, called
- * pages. The copy stores the pages under {@code staged/}, and replays them onto the mirrored keys
- * only after the last page has arrived. The replay needs nothing from the primary, so the copy can
- * reach a consistent state and be promoted at any time.
+ * Tracks a snapshot or a large transaction that a mirror's standby cluster, the copy, receives in
+ * several parts, called pages. The copy stores the pages under {@code staged/}, and replays them
+ * onto the mirrored keys only after the last page has arrived. The replay needs nothing from the
+ * primary, so the copy can reach a consistent state and become the primary at any time.
  *
  * <p>A staged snapshot needs space twice. Staging stores a second copy of each value that differs.
  * The replay then needs up to 6 MB for its transactions, or 16 MB with values above 64 KiB. It also
@@ -39,13 +39,22 @@ record Staging(
   private static final RecoveryPoint NO_TARGET = new RecoveryPoint(0, 0, false, 0);
   static final Staging NONE = new Staging(0, 0, NO_TARGET, 0, 0, 0, 0);
 
-  /** Stored pages are small, because etcd copies large values repeatedly ({@link FileGrowth}). */
+  /**
+   * The size at which a stored part of the staged changes ends. It is small, because etcd copies
+   * large values repeatedly ({@link FileGrowth}).
+   */
   private static final int PAGE_BYTES = 32 << 10;
 
-  /** Applies to pages that an older release staged, which did not record their size. */
+  /**
+   * The least size that is assumed for a transaction that applies staged changes. It matters for
+   * changes that an older release staged, which did not record that size.
+   */
   private static final long WRITE_BYTES_MIN = 128 << 10;
 
-  /** Splits a batch into encoded pages. An empty batch has none. */
+  /**
+   * Splits a batch into the encoded parts, or pages, that are stored until all changes have
+   * arrived. An empty batch has none.
+   */
   static List<Bytes> pagesOf(Batch batch) {
     List<Change> changes = batch.changes();
     List<Bytes> pages = new ArrayList<>();
@@ -75,7 +84,10 @@ record Staging(
     return target.isWhole();
   }
 
-  /** Returns the {@link FileGrowth} in bytes that is reserved for a transaction of the replay. */
+  /**
+   * Returns the {@link FileGrowth}, in bytes, that is reserved for one of the transactions that
+   * apply the staged changes.
+   */
   long writeGrowthMax() {
     return FileGrowth.OVERHEAD_FACTOR * Math.max(writeBytesMax, WRITE_BYTES_MIN);
   }

@@ -11,9 +11,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The result of comparing a copy's keys, values and leases with the primary's, at the primary's
- * revision up to which the copy has applied changes. Both clusters may be written during the
- * comparison.
+ * The result of comparing the keys, values and leases of a mirror's standby cluster, the copy, with
+ * the primary's, at the primary's revision up to which the copy has applied changes. Both clusters
+ * may be written during the comparison.
  *
  * @param revision the primary's revision that was compared
  * @param keys the number of keys that exist in at least one of the two clusters
@@ -123,8 +123,8 @@ public record Verification(
     }
 
     /**
-     * etcd keeps no history of leases, so a TTL counts only while the key is unchanged on the
-     * primary.
+     * Compares a key's lease id and TTL on the two clusters. etcd keeps no history of leases, so a
+     * different TTL counts only if the key is still unchanged on the primary.
      */
     private void compareLeases(KeyValue original, SharingProto.LeaseNote copied)
         throws IOException {

@@ -25,16 +25,19 @@ import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Makes a mirror's copy reject writes through role permissions, which are etcd's only means to do
- * so. Roles lose their write permissions on mirrored keys, and regain them when the copy is
- * promoted. The roles {@code root} and {@code mallard} are exempt. The original permissions are
- * saved first, so both removing and restoring them can be repeated after a crash. A promotion
- * fences the old primary in the same way.
+ * Makes a mirror's standby cluster reject clients' writes through role permissions, which are
+ * etcd's only means to do so. Roles lose their write permissions on mirrored keys, and regain them
+ * when the standby becomes the primary. The roles {@code root} and {@code mallard} are exempt. The
+ * original permissions are saved first, so both removing and restoring them can be repeated after a
+ * crash. A failover blocks writes to the old primary in the same way.
  */
 final class WriteFence {
   private static final Set<String> EXEMPT_ROLES = Set.of("root", "mallard");
 
-  /** The state of a primary after {@link #retire}. */
+  /**
+   * The problem that is reported for an old primary whose writes {@link #retire} has blocked for a
+   * failover.
+   */
   static final SharingStatus.Trouble RETIRED =
       new SharingStatus.Trouble(
           "this cluster was fenced for the promotion of its copy, and rejects clients' writes",
@@ -75,12 +78,18 @@ final class WriteFence {
     this.retiredKey = sharing.key("retired");
   }
 
-  /** Returns the key that tells a fenced primary from a copy whose promotion is unfinished. */
+  /**
+   * Returns the key that marks an old primary whose writes were blocked for a failover. Without it,
+   * that cluster would look like a new primary that has not got its write permissions back yet.
+   */
   Key retiredKey() {
     return retiredKey;
   }
 
-  /** Fences a primary whose copy is about to be promoted. */
+  /**
+   * Blocks clients' writes to a primary whose standby is about to take over, and marks the primary
+   * as retired.
+   */
   void retire(List<Share> shares) throws IOException {
     etcd.commit(new Transaction().put(retiredKey, ""));
     raise(shares);
@@ -92,7 +101,7 @@ final class WriteFence {
 
   /**
    * Returns whether authentication is enabled. Without it etcd lets any client write, so a mirror's
-   * copy cannot be made read-only.
+   * standby cluster cannot be made read-only.
    */
   boolean isPossible() throws IOException {
     try {
@@ -163,8 +172,9 @@ final class WriteFence {
   }
 
   /**
-   * Returns a remedy if clients may be able to write in spite of the fence. The user {@code root}
-   * and users with the role {@code mallard} do not count as clients.
+   * Returns a remedy if clients may be able to write even after {@link #raise} has removed the
+   * write permissions. The user {@code root} and users with the role {@code mallard} do not count
+   * as clients.
    */
   Optional<String> gap(List<Share> shares) throws IOException {
     List<String> unfenced = new ArrayList<>();

@@ -1,7 +1,7 @@
 /**
- * Replicates keys between an etcd cluster and another chain: one way to a mirror's copy, both ways
- * between two clusters, or to and from a contract. {@link dev.mallard.chain.etcd.share.Rules}
- * define which keys replicate in which direction.
+ * Replicates keys between an etcd cluster and another chain: one way to a standby cluster (a
+ * mirror's copy), both ways between two clusters, or to and from a contract. {@link
+ * dev.mallard.chain.etcd.share.Rules} define which keys replicate in which direction.
  *
  * <p>A write takes this path. {@code ChangeFeed} or {@code Snapshot} reads it, and {@code
  * ChangeCapture} sends it in a {@code Batch} through its {@code LedgerSender}. The bridge delivers
