@@ -12,9 +12,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * The settings that differ between EVM chains. A probe detects them, and configuration files
- * override them. If a setting is absent, the connector uses a default or adapts to the chain at run
- * time. Instant finality is never inferred at run time: the profile must declare it.
+ * The settings that differ between EVM chains. {@link EvmNode#probe} detects them by querying a
+ * chain node, and configuration files override them. If a setting is absent, the connector uses a
+ * default or adapts to the chain at run time. Instant finality is never inferred at run time: the
+ * profile must declare it.
  *
  * @param settings values in the canonical form of {@link ProfileKey#parse}
  */

@@ -6,9 +6,10 @@ package dev.mallard.chain.evm;
  */
 public enum ContractsFeature {
   /**
-   * {@code Outbox.open} records the remote contracts, attestations can be bound to the source's
-   * Outbox, and {@code addSource} works only once. In earlier versions {@code addSource} opens the
-   * stream, and can be repeated until the first delivery.
+   * {@code Outbox.open} connects a remote chain and records the addresses of its contracts,
+   * validators' signatures of bundles can be bound to the source's Outbox, and {@code
+   * Inbox.addSource} works only once. In earlier versions {@code addSource} opens the stream, and
+   * can be repeated until the first delivery.
    */
   OPENING(2),
 
@@ -20,16 +21,17 @@ public enum ContractsFeature {
   NOTICE(2),
 
   /**
-   * The Inbox can be rewound after a forgery, which makes the forged entries void. {@code
-   * Inbox.reanchor} starts a rewind, and {@code recoveryOf} reports its state. In earlier versions
-   * a forgery is irreversible.
+   * The Inbox can be rewound to its last genuine delivery after it has accepted forged entries,
+   * which invalidates those entries. {@code Inbox.reanchor} starts a rewind, and {@code recoveryOf}
+   * reports its state. In earlier versions a forgery is irreversible.
    */
   REWIND(2),
 
   /**
-   * A payout records the entry that caused it, cancelling a payout opens a claim, and a failed
-   * transfer is refunded only once. In earlier versions a cancelled payout is lost, and every
-   * failure notification for a transfer triggers a refund.
+   * A payout records the entry that caused it, and a failed transfer is refunded only once.
+   * Cancelling a payout opens a claim, which is the right to a refund if the source really sent the
+   * transfer. In earlier versions a cancelled payout is lost, and every failure notification for a
+   * transfer triggers a refund.
    */
   CLAIMS(2),
 
@@ -69,9 +71,10 @@ public enum ContractsFeature {
   RECORDED_TRANSFERS(2, 1),
 
   /**
-   * Bonds that rejoin the validator set have a rate limit of their own, separate from that of new
-   * stake. If the registry requires admission, an owner also needs it to increase a bond. In
-   * earlier versions rejoining bonds count as new stake, and only a new owner needs admission.
+   * The StakeRegistry limits how fast bonded stake may rejoin the validator set separately from how
+   * fast new stake may join. If the registry requires the administrator's approval of validators, a
+   * bond's owner also needs that approval to increase the bond. In earlier versions rejoining bonds
+   * count as new stake, and only a new owner needs approval.
    */
   RETURNING_BONDS(2, 1),
 
@@ -83,28 +86,32 @@ public enum ContractsFeature {
   DEFERRED_CANCELLATIONS(2, 1),
 
   /**
-   * The Outbox bounds its backlog by gas ([OUT-6]). Earlier versions bound it by fees, and so not
-   * at all at a price of zero.
+   * The Outbox limits its backlog, the sent messages that it does not yet know to be executed, by
+   * their total gas ([OUT-6]). Earlier versions limit the backlog by its total fees, and so do not
+   * limit it at all if the message price is zero.
    */
   BACKLOG_IN_GAS(2, 1),
 
   /**
-   * A rate limit has a second bucket for payouts that would wait more than an hour, and only time
-   * drains it. In earlier versions all payouts share one bucket, which deposits also drain.
+   * A token's rate limit has two counters, or buckets, which payouts fill and only time drains. The
+   * second bucket takes the payouts that would wait more than an hour. In earlier versions all
+   * payouts share one bucket, which deposits also drain.
    */
   PAYOUT_QUEUE(2, 2),
 
   /**
-   * The TokenBridge refuses deposits once this chain's last validator set that the destination has
-   * confirmed has expired ({@code Outbox.confirmedSetExpiry}). Earlier versions check only the
-   * destination's set.
+   * The TokenBridge refuses deposits once this chain's own validator set has expired on the
+   * destination. It goes by the last set that the destination has confirmed ({@code
+   * Outbox.confirmedSetExpiry}). Earlier versions check only the expiry of the destination's
+   * validator set.
    */
   OWN_SET_EXPIRY(2, 2),
 
   /**
    * {@code Inbox.retry} and {@code Inbox.claim} do not call the TokenBridge while the source's
-   * validator set is expired. In earlier versions, failed transfers and claims that forgers have
-   * stored stay payable after their set has expired.
+   * validator set is expired. In earlier versions, validators who forge entries can leave failed
+   * transfers and refund claims stored in the contracts, and these stay payable after their
+   * validator set has expired.
    */
   EXPIRY_STOPS_RETRIES(2, 2);
 

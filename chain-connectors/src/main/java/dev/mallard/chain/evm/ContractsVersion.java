@@ -57,11 +57,17 @@ public record ContractsVersion(long major, long minor) {
           "deposits are accepted after this chain's own validator set has expired on the other"
               + " chain");
 
-  /** Version 1 has no recovery whose notice ends a pause. */
+  /**
+   * A weakness of versions 2.0 and 2.1. It does not apply to version 1, which has no procedure for
+   * recovery from a forgery, and so no notice period that ends a pause.
+   */
   private static final String STORED_FORGERY_WEAKNESS =
       "forgers can store failed transfers and claims, and have them paid after a pause has ended";
 
-  /** Version 1 has no stake floor. */
+  /**
+   * A weakness of versions 2.0 and 2.1. It does not apply to version 1, which has no stake floor:
+   * no minimum total stake with which an epoch can start.
+   */
   private static final String FLOOR_WEAKNESS =
       "stake that stays for one epoch raises the stake floor permanently, so its departure can stop"
           + " the bridge";

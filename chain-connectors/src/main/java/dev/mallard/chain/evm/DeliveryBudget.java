@@ -76,15 +76,19 @@ public record DeliveryBudget(int validatorsMax, StateGas costs) {
 
   /**
    * Returns whether a bundle with messages can need more than {@link StateGas#EXECUTION_GAS_MAX}.
-   * Its first recipient could use up any reservoir, and so block the stream. A validator set update
-   * that forms a bundle of its own calls no recipient, and may use the reservoir.
+   * Gas above that limit forms a reservoir that all inner calls share, so the bundle's first
+   * recipient could use it up and block the stream. A validator set update that forms a bundle of
+   * its own calls no recipient, and may use the reservoir.
    */
   private boolean needsReservoir(BundleLimits limits) {
     return costs.isRepriced()
         && withMessages(limits) + certificateGas() > StateGas.EXECUTION_GAS_MAX;
   }
 
-  /** Returns the most gas of a bundle that has messages, and perhaps ends with a set's update. */
+  /**
+   * Returns the most gas that a bundle with messages can need under the given limits, including a
+   * bundle that ends with a validator set update.
+   */
   private long withMessages(BundleLimits limits) {
     long gas =
         Math.max(
@@ -99,7 +103,10 @@ public record DeliveryBudget(int validatorsMax, StateGas costs) {
     return gas;
   }
 
-  /** Returns the most gas of messages for which {@link DeliveryCost} counts {@code countedGas}. */
+  /**
+   * Returns the most gas that messages can need at this chain's costs, if {@link DeliveryCost},
+   * which assumes fixed costs, counts {@code countedGas} for them.
+   */
   private long messagesGas(long countedGas, int entriesMax) {
     long entries = Math.min(entriesMax, countedGas / DeliveryCost.PER_ENTRY);
     return countedGas + entries * new WorstCaseGas(costs).extraPerMessage();

@@ -285,8 +285,9 @@ public final class EvmConnector implements ChainConnector {
       return fork.get();
     }
     OutboxRead read = outboxStreams.read(stream, cursor, finalized, blocksMax);
-    // Record a reorg of the cursor's block only if entries have been read. Before that, the block
-    // may be the invention of a single endpoint, and no attestation depends on it.
+    // Record that a reorg has replaced the last block read from this stream only if entries have
+    // been read. Before that, a single faulty endpoint may have made the block up, and this node
+    // has signed nothing that depends on it.
     if (read instanceof OutboxRead.FinalityBroken replaced && cursor.count() > 0) {
       heads.anchor().onCursorReplaced(replaced);
     }
@@ -325,7 +326,8 @@ public final class EvmConnector implements ChainConnector {
   public InboxState inbox(StreamId stream, BlockRef at) throws ChainUnavailableException {
     requireDestination(stream);
     InboxState state = inboxStreams.state(stream, at);
-    // Without a new-head notification, the latest block's state is only known now.
+    // Fetch the stream's logs ahead of their use. Without a new-head notification, this is the
+    // first moment at which the latest block's state is known.
     prefetcher.prefetch(stream.source());
     return state;
   }
@@ -375,7 +377,8 @@ public final class EvmConnector implements ChainConnector {
 
   @Override
   public BelievedTable believed(RsmId source, InboxState inbox) throws ChainUnavailableException {
-    // The node stores the epoch and its first bundle, but the given state may be one response's.
+    // The node stores the resulting epoch and the number of its first bundle. The given Inbox state
+    // may rest on a single RPC response, so it is read again with confirmation.
     return ChainConnector.super.believed(
         source, inboxStreams.confirmedState(new StreamId(source, rsm()), inbox.at()));
   }

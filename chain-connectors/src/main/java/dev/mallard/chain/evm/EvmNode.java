@@ -86,14 +86,17 @@ public final class EvmNode {
         .run(Instant.now(), withRpcLimits);
   }
 
-  /** Measures the gas that the chain charges for new state now. */
+  /**
+   * Measures the gas that the chain currently charges for new state, such as a new storage slot.
+   */
   public StateGas stateGas() throws IOException {
     return named(() -> EvmTrial.stateGas(endpoint));
   }
 
   /**
-   * Returns the higher of the gas for new state now and after the forks that this node has
-   * scheduled. A node without block overrides in {@code eth_call} does not show those forks.
+   * Returns the gas that the chain charges for new state, either currently or after the hard forks
+   * that this chain node has scheduled, whichever is higher. The scheduled forks are measured only
+   * if the node supports block overrides in {@code eth_call}.
    */
   public StateGas stateGasAhead() throws IOException {
     return named(() -> EvmTrial.stateGasAhead(endpoint));
@@ -104,15 +107,18 @@ public final class EvmNode {
     return new TransactionClient(chain, endpoint, overrides);
   }
 
-  /** Returns a reader for a command, which repeats a request after an error or an empty result. */
+  /**
+   * Returns a reader for commands. The reader repeats a request that returns an error or an empty
+   * result.
+   */
   public EvmReader reader() {
     return new EvmReader(endpoint);
   }
 
   /**
    * Returns a reader for many concurrent callers, which combines their calls into JSON-RPC batches.
-   * It accepts empty logs and state at once, so its callers must read again later. Shutting down
-   * its web3j client closes it.
+   * It does not repeat a request that returns no logs or an empty state, so its callers must read
+   * again later. To close the reader, shut down its web3j client.
    */
   public EvmReader readerForMany() {
     return new EvmReader(
@@ -138,8 +144,8 @@ public final class EvmNode {
   }
 
   /**
-   * Returns the node's URL without credentials. Only the exceptions of an {@link EvmReader} are
-   * sure to include it.
+   * Returns the node's URL without credentials, for error messages. The exceptions of an {@link
+   * EvmReader} always include this name, but those of this class's own methods may not.
    */
   public String name() {
     return http.name();
@@ -170,11 +176,11 @@ public final class EvmNode {
   }
 
   /**
-   * Returns recent headers that prove a QBFT chain's validator list to Mallard's header adapter,
-   * oldest first. The result is empty until enough different validators have proposed consecutive
-   * blocks with that list.
+   * Returns recent headers that prove a QBFT chain's validator list to Mallard's contract {@code
+   * QbftHeaderStake}, oldest first. The result is empty until enough different validators have
+   * proposed consecutive blocks with that list.
    *
-   * @param recordedCount the size of the list that the adapter holds now; 0 before its deployment
+   * @param recordedCount the size of the list that the contract holds now; 0 before its deployment
    */
   public List<QbftHeader> qbftProof(int recordedCount) throws IOException {
     return qbft().proof(recordedCount);

@@ -71,7 +71,8 @@ public record EvmOptions(
 
   public EvmOptions {
     rpcUrls = List.copyOf(rpcUrls);
-    // The connector tells logs apart by their contracts.
+    // The connector tells logs apart by the contract that emitted them, so each address must appear
+    // only once among the Inbox, the TokenBridge and the routes.
     routes =
         routes.stream()
             .distinct()

@@ -44,8 +44,9 @@ public final class EvmReader {
   }
 
   /**
-   * Creates a reader that saves calls. It batches most of them, and repeats neither a log query nor
-   * a call whose result is empty, except one for a receipt.
+   * Creates a reader that keeps the number of requests low. It sends most calls in batches through
+   * {@code batched}. It repeats no log query, and no call whose result is empty except a call for a
+   * receipt.
    */
   EvmReader(RpcEndpoint endpoint, RpcEndpoint batched) {
     this.endpoint = endpoint;
@@ -116,9 +117,10 @@ public final class EvmReader {
   }
 
   /**
-   * Returns the transaction that a log names, or empty if it is pruned. It is requested by
-   * position, because nodes drop old transactions from their index of hashes. Some clients'
-   * positions are wrong, so the hash is tried next.
+   * Returns the transaction that emitted a log, or empty if the node has pruned it. The transaction
+   * is requested by its position in the block, because nodes drop old transactions from their index
+   * of hashes. Some clients report wrong positions, so if that finds nothing, it is requested by
+   * hash.
    */
   public Optional<EvmTransaction> transaction(Hash32 hash, Hash32 block, long position)
       throws IOException {
@@ -142,7 +144,8 @@ public final class EvmReader {
   /** Returns a transaction's receipt, or empty if the node knows no block that includes it. */
   public Optional<EvmReceipt> receipt(Hash32 hash) throws IOException {
     try {
-      // The batches omit a receipt's logs.
+      // The receipt is requested directly, because the parser of batched calls skips a receipt's
+      // logs.
       RpcResponse response = RpcRetry.send(endpoint, TransactionReader.receiptCall(hash));
       return response.value().isNull()
           ? Optional.empty()

@@ -23,7 +23,10 @@ import org.web3j.protocol.core.methods.response.Log;
  * silently lack logs.
  */
 public final class LogSearch {
-  /** Only queries this close to a search's end check their backend's height, to save calls. */
+  /**
+   * A query also checks that the serving backend has reached its last block, but only if it ends
+   * within this many blocks of the search's end. Older queries skip the check, to save calls.
+   */
   private static final int LAG_BLOCKS_MAX = 1_024;
 
   private final RpcEndpoint endpoint;
@@ -121,7 +124,8 @@ public final class LogSearch {
               end - to < LAG_BLOCKS_MAX
                   ? endpoint.sendCheckingHeight(to, call)
                   : endpoint.send(call);
-          // Go encodes an empty list as null, unless a client takes care.
+          // A null result means no logs, because chain nodes written in Go may encode an empty list
+          // as null.
           return response.getFirst() instanceof RpcResponse.Result result && result.value().isNull()
               ? List.of()
               : filter.read(response.getFirst());

@@ -3,7 +3,10 @@ package dev.mallard.chain.evm;
 import java.io.IOException;
 import java.math.BigInteger;
 
-/** Signals that no permitted fee replaces the pooled transaction that holds a nonce. */
+/**
+ * Signals that a pending transaction with the same nonce cannot be replaced, because no fee that
+ * the sender may offer is high enough.
+ */
 public final class NotReplacedException extends IOException {
   /** Creates the exception, given the highest fee that was refused, in wei per gas. */
   public NotReplacedException(long nonce, BigInteger feePerGas) {

@@ -29,9 +29,10 @@ public record ProbeReport(
   }
 
   /**
-   * Returns the settings to write to the chain file, where they apply: instant finality, a
+   * Returns those detected settings that must be written to the chain file: instant finality, a
    * transaction size limit below geth's, and the absence of empty blocks. A running bridge node
-   * does not detect the first two, and detects the third only on Avalanche.
+   * cannot detect the finality or the size limit by itself, and detects the absence of empty blocks
+   * only on Avalanche.
    */
   public ChainProfile toRecord() {
     ChainProfile recorded = profile.isFinalityInstant() ? ChainProfile.INSTANT : ChainProfile.NONE;

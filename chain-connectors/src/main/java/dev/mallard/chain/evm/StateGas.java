@@ -23,7 +23,7 @@ public record StateGas(long slot, long account, long codeByte) {
   /** The base cost of a transaction, and the most that a payment to an existing account costs. */
   public static final long TRANSACTION_GAS = 21_000;
 
-  /** Returns the higher of each cost. */
+  /** Returns costs in which each value is the higher of this record's and {@code other}'s. */
   public StateGas max(StateGas other) {
     return new StateGas(
         Math.max(slot, other.slot),

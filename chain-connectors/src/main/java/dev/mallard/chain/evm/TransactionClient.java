@@ -65,8 +65,9 @@ public final class TransactionClient {
   }
 
   /**
-   * Returns the maximum fee per gas, in wei, of a transaction that pays {@code eth_gasPrice} as the
-   * chain's minimum. It exceeds {@link #feePerGas} where only a replacement pays that minimum.
+   * Returns the maximum fee per gas, in wei, of a transaction that treats {@code eth_gasPrice} as
+   * the chain's minimum price. The result exceeds {@link #feePerGas} if that price is so high that
+   * a new transaction ignores it, and only the replacement of a stalled transaction pays it.
    */
   public BigInteger feePerGasWithMinimum() throws IOException {
     return sender.suggest(price().withMinimum()).feePerGas();
@@ -154,13 +155,13 @@ public final class TransactionClient {
     }
   }
 
-  /** How far a signed transaction has come. */
+  /** The broadcast state of a signed transaction, over all its {@link Versions}. */
   public enum Progress {
-    /** No version has been broadcast. */
+    /** The transaction has not been broadcast, with any fees. */
     UNSENT,
-    /** A version may have been broadcast. */
+    /** The transaction, or a replacement with other fees, may have been broadcast. */
     IN_DOUBT,
-    /** The node's pool holds a version. */
+    /** The chain node's pool holds the transaction, or a replacement with other fees. */
     POOLED
   }
 
@@ -177,8 +178,9 @@ public final class TransactionClient {
   }
 
   /**
-   * Like {@link #transact}, for a transaction that this or an earlier process has signed. Unless it
-   * was {@link Progress#UNSENT}, only a {@link NonceTakenException} means that it cannot be mined.
+   * Like {@link #transact}, for a transaction that this or an earlier process has already signed.
+   * Unless {@code progress} is {@link Progress#UNSENT}, the transaction may still be mined after
+   * any exception other than a {@link NonceTakenException}.
    *
    * @param beforeReplacing receives all versions before a new one is broadcast, and may throw to
    *     prevent that
@@ -194,9 +196,11 @@ public final class TransactionClient {
   }
 
   /**
-   * Completes a transaction whose nonce another transaction of the account may compete for.
+   * Sends an already signed transaction and waits until a block includes it. {@code contention}
+   * determines what happens if another transaction of the account has the same nonce.
    *
-   * @throws NotReplacedException if it is urgent, and cannot outbid that transaction
+   * @throws NotReplacedException if {@code contention} is {@link Contention#URGENT}, and no allowed
+   *     fee replaces the other transaction
    */
   public SubmissionStatus.Mined complete(
       TransactionSigner signer,
@@ -221,7 +225,10 @@ public final class TransactionClient {
     return await(pending, signer, signed.nonce(), contention, wait);
   }
 
-  /** Looks up all versions. {@code Dropped} means only that the node knows none of them. */
+  /**
+   * Returns the status of a transaction, by looking up the hashes of all its signed versions.
+   * {@code Dropped} means only that this chain node knows none of them.
+   */
   public SubmissionStatus status(Versions signed) throws IOException {
     try {
       TransactionLookup.Status found = new TransactionLookup(pool).find(signed.hashes());
@@ -238,8 +245,8 @@ public final class TransactionClient {
   }
 
   /**
-   * Like {@link #sign}, with the nonce of a pooled transaction and fees that replace it. Returns
-   * empty if gas is free, or the maximum fee does not allow that.
+   * Like {@link #sign}, but uses the nonce of a pooled transaction, and fees that are high enough
+   * to replace it. Returns empty if gas is free, or if those fees would exceed the maximum fee.
    */
   public Optional<Versions> outbid(
       TransactionSigner signer, Versions pooled, TransactionTemplate template) throws IOException {
@@ -250,12 +257,13 @@ public final class TransactionClient {
   }
 
   /**
-   * Returns an urgent transaction with the next fees to offer, for a wallet that broadcasts it
-   * itself. Signs nothing, so the hashes are unchanged.
+   * Returns the refused transaction with higher fees, with which to try again to replace a pooled
+   * transaction that has the same nonce. This serves an urgent call whose external wallet
+   * broadcasts it. Signs nothing, so the hashes are unchanged.
    *
    * @param error the chain node's error message, as the wallet has passed it on
    * @return empty unless the error says that a pooled transaction has the nonce
-   * @throws NotReplacedException if the maximum fee or the balance allows no higher offer
+   * @throws NotReplacedException if the maximum fee or the balance allows no higher fees
    */
   public Optional<Versions> nextOffer(TransactionSigner signer, Versions refused, String error)
       throws IOException {
@@ -274,9 +282,9 @@ public final class TransactionClient {
             higher.feePerGas()));
   }
 
-  /** The transaction that has a nonce in a finalized block. */
+  /** The transaction that has used a given nonce of an account in a finalized block. */
   public record NonceUse(Hash32 hash, TransactionTemplate call) {
-    /** Returns whether it has the recipient, value and input of the given call. */
+    /** Returns whether this transaction has the recipient, value and input of the given call. */
     public boolean makes(TransactionTemplate other) {
       return call.to().equalsIgnoreCase(other.to())
           && call.value().equals(other.value())

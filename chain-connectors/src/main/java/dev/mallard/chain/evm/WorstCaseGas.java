@@ -6,12 +6,16 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.TableUpdate;
 
 /**
- * Upper bounds on the gas of deliveries, at a chain's costs for new state. {@link DeliveryCost}
- * assumes {@link StateGas#PRAGUE}, and cannot follow a repricing, because it decides where all
- * validators cut bundles ([OUT-3]). This class adds what the higher costs require.
+ * Upper bounds on the gas of deliveries, given what a chain charges for new state. {@link
+ * DeliveryCost} assumes the costs of {@link StateGas#PRAGUE}. It cannot follow a hard fork that
+ * raises them, because all validators use it to split a stream into the same bundles ([OUT-3]).
+ * This class adds the gas that the higher costs require.
  */
 public record WorstCaseGas(StateGas costs) {
-  /** The slots that a stream's first delivery fills: one in the Inbox, and two for its receipt. */
+  /**
+   * The number of new storage slots that a stream's first delivery fills: one in the Inbox, and two
+   * for the receipt that is sent back.
+   */
   private static final int FIRST_DELIVERY_SLOTS = 3;
 
   /**
@@ -44,7 +48,10 @@ public record WorstCaseGas(StateGas costs) {
     return Math.max(0, FAILURE_GAS + costs.slot() - DeliveryCost.PER_ENTRY);
   }
 
-  /** The Inbox stores a validator set as a contract's code, and that contract's address. */
+  /**
+   * Returns the gas beyond Prague's costs of storing a validator set of the given size. The Inbox
+   * stores the set as a new contract's code, and writes that contract's address to a storage slot.
+   */
   long extraPerSet(long bytes) {
     return extraPerSlot()
         + (costs.account() - StateGas.PRAGUE.account())

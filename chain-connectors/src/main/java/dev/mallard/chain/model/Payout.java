@@ -11,11 +11,12 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * An arrival or a refund that waits in a TokenBridge or in a token route, as one RPC endpoint shows
- * it. It may be forged.
+ * A delayed payment of an incoming transfer or of a refund, as one RPC endpoint shows it. It waits
+ * in a TokenBridge or in a token route, and may stem from a forged entry.
  *
- * <p>An EVM contract's state does not name the transfer, and the cause takes a further call. A
- * caller that needs them reads them, and adds them with the {@code with} methods.
+ * <p>On an EVM chain, the contract's state does not say which transfer a payout belongs to, and
+ * reading its {@code cause} takes a further call. A caller that needs those fields reads them, and
+ * adds them with the {@code with} methods.
  *
  * @param chain the chain on which the payout waits
  * @param key the payout's key in its contract
@@ -29,7 +30,8 @@ import java.util.Optional;
  * @param readyAt when the rate limit's delay ends, if one applied. See also {@link #dueAt}
  * @param route the route that holds the payout; empty for the TokenBridge
  * @param cause the hash of the entry that caused the payout; zero if it was not read
- * @param delivery empty if it was not requested, or the RPC did not return its log
+ * @param delivery the Inbox transaction that caused the payout; empty if it was not requested, or
+ *     the RPC did not return its log
  */
 public record Payout(
     RsmId chain,
@@ -47,20 +49,25 @@ public record Payout(
     Optional<Delivery> delivery) {
 
   /**
-   * The delivery that caused a route's payout. It only says where to look on the source, and proves
-   * nothing.
+   * The Inbox transaction that delivered the entry which caused a token route's payout. It only
+   * says where to look for that entry on the source chain, and does not prove that the source sent
+   * it.
    *
    * @param transfer the transfer that is paid or refunded
    * @param firstEntry the lowest index that the causing entry can have
-   * @param lastEntry the highest; only a refund's entry is not known exactly
+   * @param lastEntry the highest index that the causing entry can have. It differs from {@code
+   *     firstEntry} only for a refund, whose log does not name that entry
    */
   public record Delivery(
       MessageId transfer, long firstEntry, long lastEntry, long block, Instant time) {
 
-    /** Exceeds the entries that a delivery's gas can execute, and bounds a search. */
+    /**
+     * The widest accepted range of entry indexes, which bounds the search for the causing entry. It
+     * is more entries than one delivery has the gas to execute.
+     */
     private static final int ENTRIES_MAX = 1 << 16;
 
-    /** Rejects a range that no delivery has. */
+    /** Rejects a range of entry indexes that no real delivery can have. */
     public Delivery {
       if (firstEntry < 1 || lastEntry < firstEntry || lastEntry - firstEntry >= ENTRIES_MAX) {
         throw new IllegalArgumentException("it returned an impossible delivery");
@@ -75,7 +82,10 @@ public record Payout(
         .map(Instant::ofEpochSecond);
   }
 
-  /** Returns a copy with the {@link #index} and {@link #transfer} that a log has shown. */
+  /**
+   * Returns a copy with {@link #index} and {@link #transfer} set to the values that the caller has
+   * read from a log.
+   */
   public Payout withTransfer(long loggedIndex, Optional<MessageId> id) {
     return with(id, loggedIndex, cause, delivery);
   }
@@ -93,30 +103,42 @@ public record Payout(
         chain, key, id, remote, at, token, amount, recipient, owner, readyAt, route, entry, by);
   }
 
-  /** Returns the key of a payout on an EVM chain, where each contract counts from 1. */
+  /**
+   * Returns the payout's key as a {@code long}. This is for EVM chains, where each contract numbers
+   * its payouts from 1.
+   */
   public long id() {
     return key.longValueExact();
   }
 
-  /** Returns whether only the confirmation of a route's verifier can make the payout due. */
+  /**
+   * Returns whether the payout waits for its token route's verifier, the account that confirms that
+   * the source really sent a transfer. No passing of time makes such a payout due.
+   */
   public boolean awaitsVerifier() {
     return route.isPresent() && readySeconds().longValue() == TransferDelay.AWAITS_VERIFIER_SECONDS;
   }
 
   /**
-   * Returns the time from which the payout can be released unless it is paused, which is the epoch
-   * if it need not wait. Returns empty while the payout awaits the verifier.
+   * Returns the time from which the payout can be released, unless it is paused. That time is
+   * {@link Instant#EPOCH} if no rate limit delays it. Returns empty while the payout {@linkplain
+   * #awaitsVerifier awaits the route's verifier}.
    */
   public Optional<Instant> dueAt() {
     return awaitsVerifier() ? Optional.empty() : readyAt.or(() -> Optional.of(Instant.EPOCH));
   }
 
-  /** Returns the key, followed by the transfer if the delivery is known. */
+  /**
+   * Returns the payout's key as text, followed by the transfer's ID if {@link #delivery} is known.
+   */
   public String describe() {
     return key + delivery.map(known -> " (transfer " + known.transfer() + ")").orElse("");
   }
 
-  /** Returns the name by which commands take the payout. */
+  /**
+   * Returns the name by which a user refers to the payout in a command: the transfer's ID if it is
+   * set, and otherwise the key.
+   */
   public String name() {
     return transfer.map(MessageId::toString).orElseGet(key::toString);
   }
@@ -138,7 +160,10 @@ public record Payout(
       return new Selection(Optional.of(remote), Optional.empty());
     }
 
-    /** Selects a transfer's refunds if the chain is its source, and otherwise its arrival. */
+    /**
+     * Selects the payouts that one transfer has caused on the given chain: its refunds if that
+     * chain is the transfer's source, and otherwise the payment to its recipient.
+     */
     public static Selection of(RsmId chain, MessageId transfer) {
       StreamId stream = transfer.stream();
       RsmId remote = chain.equals(stream.source()) ? stream.destination() : stream.source();

@@ -3,8 +3,8 @@ package dev.mallard.chain.model;
 import dev.mallard.stake.Hash32;
 
 /**
- * A number of a stream's entries, which is the index of the last one, and the accumulator after
- * them.
+ * A position in a stream: the number of entries so far, which is also the index of the last one,
+ * and the accumulator (the running hash) of those entries.
  */
 public record StreamPosition(long count, Hash32 acc) {
   /** The position before the first entry. */

@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
-/** Recognizes Besu, and reads its consensus's validators. A failed request throws. */
+/**
+ * Detects whether a chain node is Besu, and reads the validators of its consensus. The methods
+ * throw if a request fails for a reason other than a refused RPC method.
+ */
 public final class Besu {
   static final String QBFT_VALIDATORS = "qbft_getValidatorsByBlockNumber";
   static final String IBFT_VALIDATORS = "ibft_getValidatorsByBlockNumber";

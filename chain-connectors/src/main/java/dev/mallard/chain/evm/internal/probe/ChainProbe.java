@@ -378,7 +378,8 @@ public final class ChainProbe {
           ProfileKey.BATCH_CALLS_MAX,
           endpoint.detectBatchCallsMax(),
           "the largest batch that was served");
-      // Operators copy the range into the chain's profile, so one error must not lower it.
+      // Repeat a failed log query once. Operators copy the measured block range into the chain's
+      // profile, so a single transient error must not lower it.
       LogReader.Query confirmed =
           (from, to) -> {
             try {

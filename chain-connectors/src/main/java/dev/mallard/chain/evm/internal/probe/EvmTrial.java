@@ -23,19 +23,29 @@ public final class EvmTrial {
   private static final String PUSH_ONE = "6001";
   private static final String GAS = "5a";
 
-  /** Enough for any trial. The chain charges for its result as for a new contract's code. */
+  /**
+   * The gas limit of a test call, which is enough for any of this class's tests. The test runs as
+   * creation code, so the chain charges for its return data as for a new contract's code.
+   */
   private static final long TRIAL_GAS = 2_000_000;
 
-  /** An upper bound on the gas spent before the first opcode, apart from the new account. */
+  /**
+   * An upper bound on the gas that a creation call spends before its first opcode, not counting the
+   * cost of creating the new account.
+   */
   private static final long INTRINSIC_GAS_MAX = 22_000;
 
   private static final int SAMPLE_CODE_BYTES = 100;
 
-  /** Returns the gas of writing a new slot, and of creating a contract without and with code. */
+  /**
+   * Bytecode that pushes three measurements: the gas of writing a new storage slot, of creating a
+   * contract without code, and of creating a contract with code.
+   */
   private static final String STATE_TRIAL =
       measure("6001600055") + measureCreation(0) + measureCreation(SAMPLE_CODE_BYTES);
 
-  // The gas of the other opcodes in those measurements.
+  // The gas of the auxiliary opcodes that STATE_TRIAL measures along with the storage write and the
+  // contract creation. It is subtracted from the results.
   private static final long SLOT_OVERHEAD = 8;
   private static final long CREATION_OVERHEAD = 21;
 
@@ -107,7 +117,8 @@ public final class EvmTrial {
       throws EndpointFaultException {
     Optional<long[]> measured = run(endpoint, STATE_TRIAL, 3, TRIAL_GAS, overrides);
     if (measured.isEmpty()) {
-      // An error means "unsupported" only if it recurs while the endpoint serves other state.
+      // The failure may be a brief outage. It shows that the endpoint cannot run the test only if
+      // another read of state succeeds and the test then fails again.
       RpcCall other = RpcCall.code(BridgeAddress.ZERO, "latest");
       byte[] _ = RpcRetry.send(endpoint, other).object("the code").asData();
       measured = run(endpoint, STATE_TRIAL, 3, TRIAL_GAS, overrides);
@@ -138,8 +149,9 @@ public final class EvmTrial {
   }
 
   /**
-   * Returns whether the endpoint gives an {@code eth_call} less than the requested gas. A cap on a
-   * reservoir is not detected, because no opcode shows the reservoir.
+   * Returns whether the endpoint gives an {@code eth_call} less than the requested gas. Under
+   * Amsterdam, a cap above {@link StateGas#EXECUTION_GAS_MAX} is not detected, because the gas
+   * above that limit is set aside for new state, and no opcode shows it.
    */
   public static boolean isGasCapped(RpcEndpoint endpoint, long gas) throws EndpointFaultException {
     Optional<long[]> left = run(endpoint, GAS, 1, gas, List.of());
@@ -158,7 +170,8 @@ public final class EvmTrial {
 
   /**
    * Runs opcodes, and returns the top {@code count} words of the stack in the order in which they
-   * were pushed. The result is empty if the call fails, or a word exceeds its gas.
+   * were pushed. The result is empty if the call fails, or if a returned word is greater than
+   * {@code gas}, which no valid result is.
    *
    * @param overrides the parameters of {@code eth_call} that follow the block
    */

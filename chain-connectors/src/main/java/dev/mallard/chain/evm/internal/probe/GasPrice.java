@@ -28,9 +28,10 @@ public record GasPrice(
     boolean isMinimumPaid,
     long blockGasMax) {
   /**
-   * The highest minimum, 1 gwei, that a first offer pays. Besu's default is 1000 wei. A higher
-   * price waits until a transaction stalls, because Besu also reports the median price of recent
-   * legacy transactions, which a single sender can raise to 500 gwei.
+   * The highest apparent minimum price, 1 gwei, that a transaction pays on its first broadcast.
+   * Besu's default minimum is 1000 wei. A higher {@code eth_gasPrice} is paid only after a
+   * transaction has stalled, because Besu also reports the median price of recent legacy
+   * transactions there, which a single sender can raise to 500 gwei.
    */
   private static final BigInteger FIRST_OFFER_MINIMUM_MAX = BigInteger.TEN.pow(9);
 
@@ -41,13 +42,16 @@ public record GasPrice(
         new RpcCall("eth_gasPrice", List.of()));
   }
 
-  /** Reads the prices. It asks twice before it does without one that the endpoint should have. */
+  /**
+   * Reads the current prices from an endpoint. If a call returns null, or fails although the
+   * endpoint has the method, all calls are sent once more before a price counts as missing.
+   */
   public static GasPrice read(RpcEndpoint endpoint) throws EndpointFaultException {
     List<RpcResponse> responses = endpoint.send(calls());
     return read(responses.stream().anyMatch(GasPrice::isLost) ? endpoint.send(calls()) : responses);
   }
 
-  /** Parses responses that begin with those to {@link #calls}. */
+  /** Parses the prices from a list that begins with the responses to {@link #calls}. */
   public static GasPrice read(List<RpcResponse> responses) throws EndpointFaultException {
     RpcObject latest = responses.getFirst().object("block latest");
     boolean hasBaseFee = latest.has("baseFeePerGas");
@@ -56,7 +60,8 @@ public record GasPrice(
     BigInteger price = quantity(responses.get(2)).orElse(BigInteger.ZERO);
     BigInteger tip = suggested.orElse(price.subtract(baseFee).max(BigInteger.ZERO));
     boolean isMinimum = mayBeMinimum(price, baseFee, tip);
-    // A chain without a base fee or a suggested tip is free only if eth_gasPrice is zero too.
+    // If the base fee and the suggested tip are both zero, eth_gasPrice is the only price there is.
+    // It is then paid whatever its size, because gas is free only if it is zero too.
     boolean isOnlyPrice = baseFee.add(tip).signum() == 0;
     return new GasPrice(
         latest.number("number"),
@@ -104,12 +109,15 @@ public record GasPrice(
         : limit.longValueExact();
   }
 
-  /** Returns the price for a stalled transaction, which pays a minimum of any size. */
+  /**
+   * Returns this price with {@link #minimum} enforced, however high it is. A stalled transaction is
+   * resent at the resulting price.
+   */
   public GasPrice withMinimum() {
     return paying(minimum.signum() > 0);
   }
 
-  /** Returns the price that follows the suggested tip alone. */
+  /** Returns this price with {@link #minimum} ignored, so that only the suggested tip is paid. */
   public GasPrice withoutMinimum() {
     return paying(false);
   }
@@ -119,16 +127,18 @@ public record GasPrice(
   }
 
   /**
-   * Returns the tip of an EIP-1559 transaction. One that pays the minimum still reaches it after
-   * the base fee has fallen twice, so it exceeds the suggested tip by at least 3/8 of the base fee.
+   * Returns the tip of an EIP-1559 transaction, which is normally the suggested tip. If {@link
+   * #minimum} is to be paid, base fee plus tip must still reach it after the base fee has fallen in
+   * two blocks. The tip then exceeds the suggested tip by at least 3/8 of the base fee.
    */
   public BigInteger tip() {
     return tipAbove(baseFee.subtract(baseFee.shiftRight(2)));
   }
 
   /**
-   * Returns what a legacy transaction adds to 9/8 of the base fee. It pays the minimum exactly,
-   * because on Besu any excess would raise the next {@code eth_gasPrice}.
+   * Returns the amount that a legacy transaction's gas price adds to 9/8 of the base fee. If {@link
+   * #minimum} is to be paid, the sum equals it exactly, because on Besu any excess would raise the
+   * next {@code eth_gasPrice}.
    */
   public BigInteger legacyTip() {
     return tipAbove(baseFee.add(baseFee.shiftRight(3)));

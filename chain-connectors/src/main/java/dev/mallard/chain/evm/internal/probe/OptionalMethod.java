@@ -6,7 +6,10 @@ import dev.mallard.chain.evm.internal.rpc.RpcRetry;
 import dev.mallard.chain.http.HttpStatusException;
 import java.util.regex.Pattern;
 
-/** Calls a method that an endpoint need not serve, and tells its refusal from a failure. */
+/**
+ * Calls a JSON-RPC method that an endpoint need not support, and distinguishes an endpoint that
+ * refuses the method from a request that has failed.
+ */
 public final class OptionalMethod {
 
   /** Matches the error messages with which chain nodes and their proxies refuse a method. */

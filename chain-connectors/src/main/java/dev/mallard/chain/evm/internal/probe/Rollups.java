@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Detects the two ways in which rollups charge for a transaction's data. */
+/**
+ * Detects whether a chain is a rollup that charges for a transaction's data, either as a separate
+ * fee or as extra gas.
+ */
 final class Rollups {
   /** The contracts that quote the data fee on OP Stack chains and on Scroll. */
   private static final List<BridgeAddress> FEE_ORACLES =
@@ -18,14 +21,20 @@ final class Rollups {
           BridgeAddress.fromHex("0x420000000000000000000000000000000000000f"),
           BridgeAddress.fromHex("0x5300000000000000000000000000000000000002"));
 
-  /** A plain transfer needs 21,000 gas, and some clients add a margin to their estimates. */
+  /**
+   * The highest gas estimate for a native token transfer that shows no charge for data. Such a
+   * transfer needs 21,000 gas, and some clients add a margin to their estimates.
+   */
   private static final long TRANSFER_GAS_USUAL_MAX = 26_250;
 
   private static final String ACCOUNT = "0x" + "5a".repeat(20);
 
   private Rollups() {}
 
-  /** Returns a warning for each way that the chain uses. A refused request gives none. */
+  /**
+   * Returns a warning if the chain charges a separate data fee, and one if it charges for data in
+   * gas. A check whose request fails gives no warning.
+   */
   static List<String> warnings(RpcEndpoint endpoint) {
     List<String> warnings = new ArrayList<>();
     if (FEE_ORACLES.stream().anyMatch(oracle -> hasCode(endpoint, oracle))) {

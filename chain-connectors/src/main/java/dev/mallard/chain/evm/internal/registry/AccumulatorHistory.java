@@ -17,8 +17,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reconstructs a stream's past accumulators from the Outbox's logs. They are compared with signed
- * accumulators, and used to prove the correct value to the StakeRegistry ([EPOCH-7]).
+ * Reconstructs a stream's past accumulators, the running hashes of its entries, from the Outbox's
+ * logs. They are compared with the accumulators that a validator has signed, and used to prove the
+ * correct value to the StakeRegistry ([EPOCH-7]).
  */
 public record AccumulatorHistory(RpcPool pool, BridgeAddress outbox, StreamId stream) {
   /** The maximum number of entries in one log query, equal to {@link OutboxScan#ENTRIES_MAX}. */

@@ -87,7 +87,8 @@ final class QbftHeaderCodec {
             .toList();
     for (String field : present) {
       values.add(field.equals("extraData") ? extra.get().unsealed() : value(block, field));
-      // A node may report a later fork's field that the header lacks, so each length is tried.
+      // A chain node may report a later fork's field that the real header lacks. So the hash is
+      // tried after each optional field, until it matches the block's hash.
       if (values.size() >= REQUIRED_FIELDS) {
         Bytes encoded = RLP.encodeList(list -> values.forEach(list::writeValue));
         if (KeccakAccumulator.keccak(encoded.toArray()).equals(block.hash("hash"))) {

@@ -13,9 +13,15 @@ import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
-/** Reads from one RPC endpoint where a QBFT chain keeps its validators, and who they are. */
+/**
+ * Reads a QBFT chain's validators from one RPC endpoint, and finds out whether the chain lists them
+ * in its block headers or in a contract.
+ */
 public final class QbftReader {
-  /** How many blocks beyond the needed number are searched for a run of different proposers. */
+  /**
+   * A proof needs consecutive headers whose proposers all differ. The search for them covers this
+   * many blocks more than the proof needs.
+   */
   private static final int SPARE_BLOCKS = 8;
 
   /** The number of recent blocks whose hashes a contract can read. */
@@ -77,7 +83,11 @@ public final class QbftReader {
     return List.of();
   }
 
-  /** Mirrors {@code QbftHeaderStake.headersNeeded}, which gives the reason. */
+  /**
+   * Returns how many consecutive headers, each from a different proposer, prove a validator list of
+   * this size. It mirrors the contract's {@code QbftHeaderStake.headersNeeded}, whose comment
+   * explains the formula.
+   */
   static int headersNeeded(int validatorCount) {
     return validatorCount < 4 ? 1 : (validatorCount - 1) / 3 + 2;
   }

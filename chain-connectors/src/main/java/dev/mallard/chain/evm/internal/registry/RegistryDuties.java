@@ -56,7 +56,10 @@ public final class RegistryDuties implements ValidatorDuties {
 
   private static final long BACKOFF_SECONDS_MAX = TimeUnit.HOURS.toSeconds(1);
 
-  /** While nothing is due, the registry is also read after each multiple of this many blocks. */
+  /**
+   * While no call is due, the registry is read periodically by chain time, and also whenever the
+   * block number reaches a multiple of this value.
+   */
   private static final int IDLE_BLOCKS = 12;
 
   static final String HEARTBEAT = REGISTRY.awake().encodeFunctionCall();
@@ -78,7 +81,10 @@ public final class RegistryDuties implements ValidatorDuties {
   private Optional<SubmissionStatus.Mined> lastHandledReceipt = Optional.empty();
   private long backoffSeconds;
 
-  /** The newest block's timestamp at the last read, if that found nothing to do or to wait for. */
+  /**
+   * The newest block's timestamp when the registry was last read. It is empty unless that read
+   * found no call to make or to wait for.
+   */
   private OptionalLong idleAt = OptionalLong.empty();
 
   private long lastBlock;
@@ -116,8 +122,9 @@ public final class RegistryDuties implements ValidatorDuties {
   }
 
   /**
-   * While nothing is due, reads the registry once in each period of chain time or blocks. All
-   * validators share those periods, so they still notice a duty together and can take turns.
+   * Performs the duties that are due. While none is due, it reads the registry only once in each
+   * fixed period of chain time or of blocks. All validators use the same period boundaries, so they
+   * still notice a duty at the same time, and can take turns at it.
    */
   @Override
   public synchronized void perform(int turnsAhead, BlockHead latest)

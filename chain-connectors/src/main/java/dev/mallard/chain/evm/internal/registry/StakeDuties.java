@@ -34,12 +34,16 @@ final class StakeDuties {
   private static final long CHECK_SECONDS = 60;
 
   /**
-   * The shortest time from a heartbeat to one that records more stake. It bounds the cost if the
-   * registry never records all of the stake, as happens above its cap.
+   * The shortest time between a heartbeat and an extra heartbeat that is sent to record a gain in
+   * the validator's stake. It bounds the cost if the registry never records all of the stake, as
+   * happens above the registry's cap.
    */
   private static final long GAIN_SECONDS = TimeUnit.HOURS.toSeconds(1);
 
-  /** A gain of up to one part in this many waits for the regular heartbeat. */
+  /**
+   * If the validator's stake has grown by at most one part in this many, the node sends no extra
+   * heartbeat, and the next regular heartbeat records the gain.
+   */
   private static final BigInteger CHANGE_PARTS = BigInteger.valueOf(20);
 
   /**
@@ -50,7 +54,10 @@ final class StakeDuties {
 
   private static final int SLICE_COUNT = 44;
 
-  /** The number of checks in a row with a failed proof after which the node logs a warning. */
+  /**
+   * The node logs a warning after this many checks in a row in which it could not submit the proof
+   * of a changed QBFT validator list.
+   */
   private static final int FAILED_PROOFS_TO_WARN = 5;
 
   private static final Logger LOG = LoggerFactory.getLogger(StakeDuties.class);
@@ -60,16 +67,23 @@ final class StakeDuties {
   private Optional<Settings> settings = Optional.empty();
   private long lastCheck;
 
-  /** The number of checks in a row that have found a call due which any validator could make. */
+  /**
+   * The number of checks in a row that have found a {@linkplain #sharedCall call that any validator
+   * could make} to be due. This node makes the call once the number exceeds that of the validators
+   * ahead of it.
+   */
   private int dueChecks;
 
-  /** The contract that the due call goes to. */
+  /** The contract that the call counted by {@link #dueChecks} goes to; empty if no call is due. */
   private Optional<BridgeAddress> dueAt = Optional.empty();
 
   /** The number of checks in a row in which the gas estimation for a header proof has failed. */
   private long failedProofs;
 
-  /** The registry's permanent settings. The module is zero if validators post bonds. */
+  /**
+   * The StakeRegistry's settings that never change. {@code module} is the stake module's address,
+   * or zero if validators bond their stake in the registry itself.
+   */
   private record Settings(BridgeAddress module, long epochSecondsMin) {}
 
   private record Call(BridgeAddress to, String data, String description) {}
@@ -80,7 +94,8 @@ final class StakeDuties {
   }
 
   /**
-   * Returns the number of the period, of at most a minute, in which a time in Unix seconds falls.
+   * Returns the number of the check interval that contains a time, given in Unix seconds. An
+   * interval lasts at most a minute, and has one check.
    */
   long period(long seconds) {
     long epochSecondsMin = settings.map(Settings::epochSecondsMin).orElse(0L);
@@ -106,7 +121,8 @@ final class StakeDuties {
     }
     lastCheck = check;
     Optional<Call> shared = sharedCall(known.module());
-    // One call often makes the next one due. The turns then start again from the first validator.
+    // A call to the stake module often makes a call to the registry due. When the due call changes,
+    // the validators' turns start again from the first validator.
     if (!shared.map(Call::to).equals(dueAt)) {
       dueAt = shared.map(Call::to);
       dueChecks = 0;
@@ -122,15 +138,16 @@ final class StakeDuties {
     if (hasGained(own, now, known)) {
       return calls.send(RegistryDuties.HEARTBEAT, "a heartbeat (to record more stake)");
     }
-    // The rest of a long list is covered one slice at a time, within an hour.
+    // The shared call checks only the first slice of the registry's validators for lost stake. Each
+    // check here covers one further slice, so all are covered within an hour.
     long slice = (check + turnsAhead) % SLICE_COUNT;
     return slice != 0 && calls.send(noteLosses(slice), "a call to record lost stake");
   }
 
   /**
-   * Returns a call that is due and that any validator could make: recording a changed QBFT
-   * validator list, or else lost stake in the first slice, which holds all validators of most
-   * chains.
+   * Returns a call that is due and that any validator could make, or empty if there is none. The
+   * call records a changed QBFT validator list, or else the stake that the registry's first {@link
+   * #SLICE_SIZE} validators have lost. On most chains those are all validators.
    */
   private Optional<Call> sharedCall(BridgeAddress module) throws ChainUnavailableException {
     List<QbftHeader> proof =
@@ -140,7 +157,8 @@ final class StakeDuties {
     } else {
       List<byte[]> headers = proof.stream().map(header -> header.encoded().toArray()).toList();
       String submission = HEADER_STAKE.submit(headers).encodeFunctionCall();
-      // A faulty proposer's header can make the adapter reject the proof.
+      // Simulate the submission first, because a header from a faulty proposer can make the stake
+      // module reject the proof.
       if (calls.estimateGas(module, submission).isPresent()) {
         failedProofs = 0;
         return Optional.of(new Call(module, submission, "the changed QBFT validator list"));
@@ -181,7 +199,8 @@ final class StakeDuties {
   /** Returns whether a heartbeat would now record notably more stake for this node's validator. */
   private boolean hasGained(RegistryDuties.ValidatorStatus own, long now, Settings known)
       throws ChainUnavailableException {
-    // The registry records no further gain until the last one has started to count.
+    // The registry records no further gain in stake until the previous gain has started to count,
+    // which takes the minimum length of an epoch.
     if (!own.isListed()
         || now < own.bondedAt() + known.epochSecondsMin()
         || now < own.heartbeatAt() + Math.min(known.epochSecondsMin(), GAIN_SECONDS)) {

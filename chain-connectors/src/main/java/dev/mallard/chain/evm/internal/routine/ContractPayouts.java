@@ -40,7 +40,10 @@ final class ContractPayouts {
   private final PayoutReader reader;
   private final KnownPayouts known = new KnownPayouts();
 
-  /** The payouts after {@code unreadTo} and up to {@code readTo} have been read; -1 at first. */
+  /**
+   * The highest payout number that has been read, or -1 before the first listing. All payouts above
+   * {@code unreadTo} and up to this number have been read.
+   */
   private long readTo = -1;
 
   private long unreadTo;
@@ -55,7 +58,8 @@ final class ContractPayouts {
   }
 
   /**
-   * Reads some payouts, and returns all that are known to wait.
+   * Reads a bounded number of payouts from the contract, and returns all payouts that this and
+   * earlier calls have found to be waiting.
    *
    * @param changed the keys of payouts that are read again at once, if they are this contract's
    */
@@ -65,12 +69,14 @@ final class ContractPayouts {
     if (reader.isRoute() && count > TransferDelay.ROUTE_NUMBER_MAX) {
       count = 0; // No route can have delayed that many payouts.
     }
-    // The count never falls in finalized blocks, so a lower one reveals a false response.
+    // Start a new scan of the payouts if one is due, or if their count has fallen. The count never
+    // falls in finalized blocks, so a lower count shows that a response was false.
     if (readTo < 0 || count < readTo || (unreadTo == 0 && known.tryRestart())) {
       readTo = count;
       unreadTo = count;
     }
-    // New payouts come first, and then the earlier ones, newest first.
+    // Each call reads a limited number of payouts: first those created since the last call, and
+    // then older ones that are still unread, newest first.
     long newTo = Math.max(readTo, Math.min(count, readTo + KnownPayouts.READS_MAX));
     long oldFrom = Math.max(0, unreadTo - (KnownPayouts.READS_MAX - (newTo - readTo)));
     Set<BigInteger> keys = new LinkedHashSet<>(known.toReread(heads.latest()));
@@ -104,7 +110,9 @@ final class ContractPayouts {
     List<View<Optional<Payout>>> views =
         keys.stream().map(key -> reader.waiting(idOf(key))).toList();
     List<RpcResponse> responses = rpc.send(views.stream().map(view -> view.at(finalized)).toList());
-    // A confirmation pays nothing, so it need not be finalized: the release is simulated anyway.
+    // A route's verifier can make a payout due by confirming it, so the due time is read at the
+    // newest block. That block need not be final: a confirmation pays nothing, and the release is
+    // simulated before it is sent.
     List<RpcResponse> newest =
         reader.isRoute() && !heads.latest().equals(heads.finalized())
             ? rpc.send(views.stream().map(view -> view.at(heads.latest().ref())).toList())
@@ -138,7 +146,10 @@ final class ContractPayouts {
     return waiting;
   }
 
-  /** Omits a payout from a chain whose id no node can serve. */
+  /**
+   * Decodes a waiting payout. Returns empty if there is none, or if its remote chain's id is not
+   * positive, because no bridge node can serve such a chain.
+   */
   private Optional<Payout> payoutIn(RpcResponse response, View<Optional<Payout>> view)
       throws EndpointFaultException {
     return decode(response, view).orElse(Optional.empty()).filter(payout -> payout.remote() > 0);
@@ -166,8 +177,9 @@ final class ContractPayouts {
   }
 
   /**
-   * Returns empty if a route's view has no valid result, which is no fault of the endpoint: the
-   * route's deployment may not be finalized, or the listed address may be another contract.
+   * Decodes a view's result. For a token route, a revert or a malformed result gives empty, and is
+   * no fault of the endpoint: the route's deployment may not be finalized, or the configured
+   * address may belong to another contract.
    */
   private <T> Optional<T> decode(RpcResponse response, View<T> view) throws EndpointFaultException {
     try {

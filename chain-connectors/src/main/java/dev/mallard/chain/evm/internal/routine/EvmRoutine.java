@@ -33,15 +33,22 @@ import org.apache.tuweni.bytes.Bytes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Routine work on an EVM chain, for its TokenBridge and its listed token routes. */
+/**
+ * Performs a node's routine work on an EVM chain: it lists and releases the delayed payouts of the
+ * TokenBridge and of the configured token routes, and sends other calls within a budget.
+ */
 public final class EvmRoutine implements RoutineWork {
   /**
-   * The most gas of a release at Prague's costs, which can run the recipient's code at this node's
-   * expense. The TokenBridge and a route demand that 200,000 are available.
+   * The highest gas limit of a transaction that releases a payout, at the gas costs of the Prague
+   * hard fork. It is bounded because a release can run the recipient's code at this node's expense.
+   * The TokenBridge and a token route demand that 200,000 gas are available.
    */
   private static final long RELEASE_GAS_MAX = 500_000;
 
-  /** Listings find any further confirmations later, as they read payouts again in turn ([G-4]). */
+  /**
+   * The most entries in {@link #confirmations} ([G-4]). Further confirmations are dropped, and are
+   * found later, because {@link #payouts} reads all waiting payouts again in turn.
+   */
   private static final int CONFIRMATIONS_MAX = 1_024;
 
   private static final Logger LOG = LoggerFactory.getLogger(EvmRoutine.class);
@@ -51,21 +58,32 @@ public final class EvmRoutine implements RoutineWork {
   private final RoutineSender sender;
   private final Map<BridgeAddress, ContractPayouts> routes = new LinkedHashMap<>();
 
-  /** Each route's last listing, which stands in for one that fails. */
+  /**
+   * The payouts that were last read from each token route. They are used again if the next read of
+   * that route fails.
+   */
   private final Map<BridgeAddress, Payouts> routeListings = new LinkedHashMap<>();
 
-  /** The routes whose last listing has failed. */
+  /** The token routes whose payouts could not be read at the last attempt. */
   private final Set<BridgeAddress> failing = new HashSet<>();
 
-  /** The block of each confirmation that no listing has read yet, by the payout's key. */
+  /**
+   * The payouts that a token route's verifier has confirmed as genuine, and that have not been read
+   * again since. It maps each payout's key to the block of the confirmation.
+   */
   private final Map<BigInteger, Long> confirmations = new ConcurrentHashMap<>();
 
   private Optional<ContractPayouts> bridge;
 
-  /** Whether the Outbox is of version 1, and so cannot name the TokenBridge. */
+  /**
+   * Whether the Outbox is of version 1, which has no view that returns the TokenBridge's address.
+   */
   private boolean isUnnamed;
 
-  /** Creates the work without a request. Unless it is given, the Outbox names the TokenBridge. */
+  /**
+   * Creates an instance; sends nothing yet. If {@code bridge} is empty, the TokenBridge's address
+   * is read from the Outbox when it is first needed.
+   */
   public EvmRoutine(
       RpcPool pool,
       BridgeAddress outbox,
@@ -83,7 +101,10 @@ public final class EvmRoutine implements RoutineWork {
             route, new ContractPayouts(pool, PayoutReader.ofRoute(pool.chain(), route))));
   }
 
-  /** Notes an event that the node has read. Never blocks. */
+  /**
+   * Takes an event that the node has read. If it shows that a token route's verifier has confirmed
+   * a payout, that payout is marked to be read again. Never blocks.
+   */
   public void onEvent(InboxEvent event) {
     if (event instanceof InboxEvent.DelayEnded change
         && change.isConfirmation()
@@ -123,7 +144,10 @@ public final class EvmRoutine implements RoutineWork {
     return new Payouts(waiting, own.paused(), isComplete, paused, own.isComplete());
   }
 
-  /** Returns whether all listings are complete. A route's failure holds up no other contract. */
+  /**
+   * Reads the waiting payouts of each token route, and returns whether all of them are known. A
+   * failure to read one route does not keep the other contracts from being read.
+   */
   private boolean listRoutes(ChainHeads heads) {
     Set<BigInteger> confirmed = confirmedUpTo(heads);
     confirmed.forEach(confirmations::remove);
@@ -185,7 +209,11 @@ public final class EvmRoutine implements RoutineWork {
     return send(to, data.toHexString(), gasMax, budget);
   }
 
-  /** Measures the chain's costs only if the call does not succeed within the bound as it is. */
+  /**
+   * Sends a call whose gas bound assumes the costs of the Prague hard fork. Only if the call fails
+   * within that bound does this method measure the chain's gas for new state, and retry with a
+   * bound that is raised to match.
+   */
   private Attempt send(BridgeAddress to, String data, long pragueGasMax, Budget budget)
       throws ChainUnavailableException {
     Attempt attempt = sender.send(to, data, pragueGasMax, budget);

@@ -203,7 +203,10 @@ public final class AbiReader {
         && Arrays.equals(bytes, reader.bytes);
   }
 
-  /** Uses only the length, because a log's other fields tell it apart, and its data is long. */
+  /**
+   * Hashes only the length of the data, because the data may be long. Readers are hashed as part of
+   * a {@link LogRecord}, whose other fields already tell logs apart.
+   */
   @Override
   public int hashCode() {
     return bytes.length;

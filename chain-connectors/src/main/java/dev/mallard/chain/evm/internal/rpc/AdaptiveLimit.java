@@ -15,7 +15,10 @@ final class AdaptiveLimit {
   private int successes;
   private int successesToGrow = SUCCESSES_TO_GROW_MIN;
 
-  /** Whether the limit has grown, and no request has been served that needed it. */
+  /**
+   * Whether the limit has doubled, and the endpoint has not yet served a request above the previous
+   * limit.
+   */
   private boolean isUntried;
 
   AdaptiveLimit(int max) {

@@ -79,7 +79,10 @@ public sealed class EndpointFaultException extends IOException {
     }
   }
 
-  /** The endpoint's state lacks a step of the bridge's set-up. The endpoint may only be lagging. */
+  /**
+   * The endpoint's state shows that a step of the bridge's set-up, such as deploying a contract, is
+   * missing. The step may have been done, and the endpoint may only be lagging.
+   */
   public static final class NotSetUp extends EndpointFaultException {
     private final FailureKind kind;
 

@@ -60,7 +60,10 @@ public final class EndpointState {
   private Instant checkDueAt;
   private boolean isChecking;
 
-  /** The time until which the next check may wait. Any sign of a fault ends the wait. */
+  /**
+   * The time until which a routine health check may be postponed while the node is idle. Any sign
+   * of a fault ends the postponement.
+   */
   private Instant mayWaitUntil = Instant.MIN;
 
   /**
@@ -175,7 +178,7 @@ public final class EndpointState {
     return !lastError.isEmpty();
   }
 
-  // --- reads and transactions ---
+  // --- outcomes of reads and of sent transactions ---
 
   synchronized void onSuccess() {
     lastError = "";
@@ -225,7 +228,7 @@ public final class EndpointState {
     }
   }
 
-  // --- checks ---
+  // --- health checks ---
 
   /**
    * If a health check is due and none is running, marks one as running and returns true. The caller
@@ -283,7 +286,7 @@ public final class EndpointState {
     detail = reason;
   }
 
-  // --- views ---
+  // --- status reports ---
 
   synchronized ChainHealth.Endpoint health(boolean isInUse) {
     return new ChainHealth.Endpoint(name(), isInUse, failures, lastError);

@@ -19,7 +19,10 @@ import tools.jackson.databind.ObjectMapper;
  * of the connector.
  */
 public abstract class EndpointWeb3jService extends Service {
-  /** Each web3j service has its own mapper, which would analyse every response type again. */
+  /**
+   * One JSON mapper for all instances. By default each web3j service has its own, which would
+   * analyse every response type again.
+   */
   private static final ObjectMapper SHARED = ObjectMapperFactory.getObjectMapper();
 
   EndpointWeb3jService() {

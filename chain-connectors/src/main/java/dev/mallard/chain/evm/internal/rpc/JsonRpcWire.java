@@ -32,7 +32,10 @@ public final class JsonRpcWire {
   /** How many bytes of an unparsable response are quoted in the error message. */
   private static final int SHOWN_BYTES = 40;
 
-  /** How many bytes are searched for secrets first, so that the quote cuts none in two. */
+  /**
+   * How many bytes of an unparsable response have their secrets masked before the quote is cut from
+   * them. Cutting first could leave part of a secret that the masking would not recognize.
+   */
   private static final int REDACTED_BYTES = 16 << 10;
 
   private static final int ERROR_CHARS_MAX = 300;
@@ -115,7 +118,10 @@ public final class JsonRpcWire {
     return out.append(calls.size() == 1 ? "" : "]").toString().getBytes(StandardCharsets.UTF_8);
   }
 
-  /** Writes the usual parameters directly, and leaves escaping and all other types to Jackson. */
+  /**
+   * Writes a value as JSON. Booleans, lists, maps and strings that need no escaping are written
+   * directly, and everything else by Jackson.
+   */
   private static void write(@Nullable Object value, StringBuilder out) {
     String separator = "";
     switch (value) {
@@ -189,7 +195,7 @@ public final class JsonRpcWire {
       }
       return root;
     } catch (JacksonException e) {
-      // Jackson's exception is dropped, because it quotes the body.
+      // Jackson's exception is dropped, because it quotes the body without masking its secrets.
       throw malformed(body);
     }
   }
@@ -215,7 +221,8 @@ public final class JsonRpcWire {
     if (result == null) {
       throw new EndpointFaultException("malformed response: neither result nor error");
     }
-    // Some gateways put an error's sentence into the result. No valid value has a space.
+    // Some gateways put an error message into the result, and it may quote a secret. No valid
+    // result contains a space, so a string with a space has its secrets masked.
     return new RpcResponse.Result(
         result.isString() && result.stringValue().indexOf(' ') >= 0
             ? NODES.stringNode(redactor.apply(result.stringValue()))

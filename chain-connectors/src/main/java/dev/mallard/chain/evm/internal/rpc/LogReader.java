@@ -54,7 +54,8 @@ public final class LogReader {
       try {
         second = in(page.from(), page.to());
       } catch (EndpointFaultException.BlockUnknown lagging) {
-        // Behind a round-robin balancer, every second request could reach a lagging backend.
+        // Accept the first response. Behind a round-robin load balancer, every second request could
+        // reach a lagging backend, so the confirmation might never succeed.
         return first;
       }
       requireInRange(new Page(page.from(), page.to(), second));
@@ -67,7 +68,10 @@ public final class LogReader {
           "gave inconsistent logs for blocks " + page.from() + ".." + page.to());
     }
 
-    /** Leaves out the logs' indexes, which the backends of one endpoint may count differently. */
+    /**
+     * Returns the logs in a form for comparing two responses. It leaves out the transaction and log
+     * indexes, which the backends of one endpoint may count differently.
+     */
     private static Set<List<Object>> contents(List<LogRecord> logs) {
       return logs.stream()
           .map(log ->
@@ -77,7 +81,7 @@ public final class LogReader {
     }
   }
 
-  /** The logs of blocks {@code from..to}. */
+  /** The logs of blocks {@code from..to}, a range that one request has covered. */
   public record Page(long from, long to, List<LogRecord> logs) {}
 
   /**

@@ -52,12 +52,12 @@ public record LogRecord(
     return topic(2).number(0);
   }
 
-  /** Reverses {@link #toWeb3j}. */
+  /** Converts a log from web3j's form. This is the inverse of {@link #toWeb3j}. */
   public static LogRecord of(Log log) {
     return of(log, log.getLogIndex().longValueExact());
   }
 
-  /** Like {@link #of(Log)}, with another index. */
+  /** Like {@link #of(Log)}, but uses the given log index in place of the log's own. */
   public static LogRecord of(Log log, long logIndex) {
     return new LogRecord(
         new BlockRef(log.getBlockNumber().longValueExact(), Hash32.fromHex(log.getBlockHash())),
@@ -84,8 +84,8 @@ public record LogRecord(
   }
 
   /**
-   * Parses a list of logs, and keeps the first of equal ones. A log that is marked as removed is a
-   * fault, unless it is such a copy.
+   * Parses a list of logs, and drops duplicates. A log that is marked as removed is a fault of the
+   * endpoint, unless the list also has the same log without that mark.
    */
   static List<LogRecord> readAll(RpcObject list) throws EndpointFaultException {
     Set<LogRecord> logs = new LinkedHashSet<>();

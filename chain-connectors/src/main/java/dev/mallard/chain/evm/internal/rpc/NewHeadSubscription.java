@@ -92,7 +92,10 @@ final class NewHeadSubscription implements AutoCloseable {
     }
   }
 
-  /** Logs a failure that an operator must correct once as a warning. */
+  /**
+   * Logs a failed connection. A configuration error, which an operator must correct, is logged once
+   * as a warning. All other failures are logged at debug level.
+   */
   private void log(IOException failure) {
     boolean needsOperator =
         failure instanceof NoResponseException none

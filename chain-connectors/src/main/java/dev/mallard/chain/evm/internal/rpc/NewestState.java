@@ -6,15 +6,22 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Keeps a command's reads of the newest block and its state from going back in time. A response
- * from a lower block than the one before comes from a backend that lags, and is requested again.
- * Thread-safe.
+ * Keeps a command's reads of the newest block and its state from going back in time. If a response
+ * comes from a lower block than an earlier response did, a lagging backend has served it, and the
+ * call is sent again. Thread-safe.
  */
 final class NewestState {
-  /** After this many lower responses in a row, the chain counts as having become shorter. */
+  /**
+   * After this many responses in a row from below the highest block seen, the chain is assumed to
+   * have become shorter, and the last response is accepted.
+   */
   private static final int ATTEMPTS_MAX = 5;
 
-  /** Batching stops after this many refusals, unless the endpoint has served a batch before. */
+  /**
+   * A read of the newest state is batched with {@code eth_blockNumber}, to learn the backend's
+   * height. That stops after this many refused batches, unless the endpoint has served such a batch
+   * before.
+   */
   private static final int REFUSALS_MAX = 2;
 
   private final RpcEndpoint endpoint;
@@ -29,10 +36,14 @@ final class NewestState {
     this.endpoint = endpoint;
   }
 
-  /** Sends any call that may be repeated. */
+  /**
+   * Sends a call, and sends it again if a lagging backend has served it. The call must be safe to
+   * repeat.
+   */
   RpcResponse send(RpcCall call) throws EndpointFaultException {
     if (needsHeight(call) && newestBlock.get() == 0) {
-      // The first response needs a height to be compared with.
+      // No block height is known yet. Read one, so that even the first response can be recognized
+      // as stale.
       number(endpoint.send(RpcCall.blockNumber()))
           .ifPresent(height -> newestBlock.accumulateAndGet(height, Math::max));
     }
@@ -67,7 +78,11 @@ final class NewestState {
     return new Served(response, isHead ? number(response) : OptionalLong.empty());
   }
 
-  /** A server that knows no batches may refuse one in any way, even by closing the connection. */
+  /**
+   * Sends {@code eth_blockNumber} and the call as one batch, and returns no responses if the
+   * endpoint refuses the batch. Until it has served a batch, any failure counts as a refusal,
+   * because a server without batch support may even close the connection.
+   */
   private List<RpcResponse> trySendAfterHeight(RpcCall call) throws EndpointFaultException {
     try {
       return endpoint.trySendAfterHeight(List.of(call));
@@ -85,7 +100,10 @@ final class NewestState {
         && call.params().contains("latest");
   }
 
-  /** Returns the number in a response that is a block's number or header. */
+  /**
+   * Returns the block number from a response that holds a block number or a header, or empty if the
+   * response is an error or malformed.
+   */
   private static OptionalLong number(RpcResponse response) {
     try {
       return OptionalLong.of(
@@ -93,7 +111,8 @@ final class NewestState {
               ? BlockReader.head(response, "latest").ref().number()
               : BlockReader.number(response));
     } catch (EndpointFaultException _) {
-      // The caller reports a failure of its own call, and does not need that of the other.
+      // If this is the response to the caller's own call, the caller reports the failure. A failure
+      // of the added eth_blockNumber call only leaves the height unknown.
       return OptionalLong.empty();
     }
   }

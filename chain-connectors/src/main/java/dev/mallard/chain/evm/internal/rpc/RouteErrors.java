@@ -13,7 +13,10 @@ import org.web3j.abi.datatypes.CustomError;
 import org.web3j.abi.datatypes.generated.Bytes32;
 import org.web3j.abi.datatypes.generated.Uint256;
 
-/** The errors of token routes, gas pools and issuers' own tokens, for {@link KnownErrors}. */
+/**
+ * Registers with {@link KnownErrors} the explanations of the custom errors that token routes, gas
+ * pools and third-party token contracts revert with.
+ */
 final class RouteErrors {
   private RouteErrors() {}
 

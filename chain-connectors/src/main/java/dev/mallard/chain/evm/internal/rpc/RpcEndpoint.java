@@ -99,8 +99,9 @@ public final class RpcEndpoint {
   }
 
   /**
-   * Returns a client for optional requests, over another transport to the same URL. It shares this
-   * endpoint's rate limit, and fails instead of waiting or retrying.
+   * Returns a client for requests that the node can do without, such as prefetching, over another
+   * transport to the same URL. It shares this endpoint's rate limit, and fails instead of waiting
+   * or retrying.
    */
   public RpcEndpoint forOptionalRequests(
       RpcEnvironment.Transport transport, ChainProfile profile, RpcLimits limits) {
@@ -136,7 +137,10 @@ public final class RpcEndpoint {
     return logs;
   }
 
-  /** Finds the limit on the calls in a batch. Only a size that is refused twice lowers it. */
+  /**
+   * Measures how many calls the endpoint accepts in one batch, up to the configured limit. The
+   * result is lower only if the endpoint refuses a larger batch twice.
+   */
   public int detectBatchCallsMax() throws EndpointFaultException {
     int configured = batchCalls.value();
     List<RpcResponse> _ = send(Collections.nCopies(BATCH_CALLS_MAX, RpcCall.chainId()));
@@ -185,10 +189,11 @@ public final class RpcEndpoint {
   }
 
   /**
-   * Sends log queries that end at the given block, and fails if their backend has not reached it.
-   * Some chain nodes return no logs for such blocks, instead of an error. If the endpoint refuses
-   * the batch, the queries are sent unchecked. That does not lower the batch limit, because their
-   * range may be the cause.
+   * Sends log queries that end at the given block, and fails if the backend that serves them has
+   * not reached that block. Some chain nodes return no logs for such blocks, instead of an error.
+   * The check adds a call to the batch. If the endpoint refuses that batch, the queries are sent
+   * unchecked. Such a refusal does not lower the batch size limit, because the queries' block range
+   * may be the cause.
    */
   public List<RpcResponse> sendCheckingHeight(long block, List<RpcCall> calls)
       throws EndpointFaultException {

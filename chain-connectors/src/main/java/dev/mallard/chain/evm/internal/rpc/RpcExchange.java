@@ -77,7 +77,10 @@ public final class RpcExchange {
     this.throttle = new Throttle(name, timer::nanoTime, timer::sleep);
   }
 
-  /** Creates a sender that shares another's rate limit, but neither waits for it nor retries. */
+  /**
+   * Creates a sender that shares the rate limit of {@code base}. It fails instead of waiting for
+   * that limit to pass, and never retries.
+   */
   RpcExchange(RpcExchange base, RpcEnvironment.Transport transport) {
     this.transport = transport;
     this.wire = base.wire;

@@ -108,7 +108,10 @@ public record RpcObject(JsonNode node) {
     return hex("hex data");
   }
 
-  /** Decodes hex without a call for each digit, because most of a log's text is hex. */
+  /**
+   * Decodes a hex string with a lookup table. That avoids a method call for each digit, which
+   * matters because most of a log's text is hex.
+   */
   private byte[] hex(String expected) throws EndpointFaultException {
     // A character outside Latin-1 becomes '?', which is no digit.
     byte[] text = text().getBytes(StandardCharsets.ISO_8859_1);

@@ -165,8 +165,9 @@ public final class RpcPool {
   }
 
   /**
-   * Reads a constant on which signatures depend, as {@link #confirmed} does. Nothing would correct
-   * a wrong one later, so with a quorum of one the endpoint must give the same result twice.
+   * Reads a constant on which this node's signatures depend, as {@link #confirmed} does. The caller
+   * keeps the value, so a wrong result would never be corrected. With a quorum of one, the endpoint
+   * must therefore give the same result twice.
    */
   public <T> T confirmedConstant(String description, Reading<T> reading)
       throws ChainUnavailableException {
@@ -176,7 +177,7 @@ public final class RpcPool {
   /**
    * Like {@link #confirmedConstant}, for a polled value that rarely changes.
    *
-   * @param known the previous result, which needs no second request
+   * @param known the previous result; a result that equals it is accepted without a second request
    */
   public <T> T confirmedChange(String description, @Nullable T known, Reading<T> reading)
       throws ChainUnavailableException {
@@ -194,7 +195,10 @@ public final class RpcPool {
         });
   }
 
-  /** Repeats a read that has just succeeded, although a load balancer may pick another backend. */
+  /**
+   * Repeats a read that has just succeeded at this endpoint. The repetition gets several attempts,
+   * because a load balancer may send it to another backend, which fails.
+   */
   public static <T> T readAgain(RpcEndpoint endpoint, Reading<T> reading)
       throws EndpointFaultException {
     for (int round = 1; ; round++) {
@@ -219,7 +223,10 @@ public final class RpcPool {
     return collect(description, reading, agreement::add);
   }
 
-  /** Runs a read at one endpoint after another, until the collector has a result. */
+  /**
+   * Runs a read at one endpoint after another, and passes each response to {@code collector} until
+   * that returns a result.
+   */
   public <T, R> R collect(String description, Reading<T> reading, Collector<T, R> collector)
       throws ChainUnavailableException {
     return collect(description, reading, collector, groups(false));
@@ -364,7 +371,11 @@ public final class RpcPool {
       return new ChainUnavailableException(kind(), message.toString(), mostSevereFault());
     }
 
-    /** One endpoint suffices, because an unreachable backup must not hide its response. */
+    /**
+     * Returns the missing step of the bridge's set-up that an endpoint has reported, or {@code
+     * OTHER} if there is none. One endpoint's report suffices, because an unreachable backup
+     * endpoint must not hide it.
+     */
     private FailureKind kind() {
       for (EndpointFaultException fault : faults.values()) {
         if (fault instanceof EndpointFaultException.NotSetUp missing

@@ -172,7 +172,7 @@ public sealed interface RpcResponse {
     return abi(description, where, FailureKind.OTHER);
   }
 
-  /** Like {@link #abi(String, String)}, and gives the failure for an empty result a kind. */
+  /** Like {@link #abi(String, String)}, but an empty result fails with the kind {@code ifEmpty}. */
   default AbiReader abi(String description, String where, FailureKind ifEmpty)
       throws EndpointFaultException {
     byte[] data = object(description).asData();

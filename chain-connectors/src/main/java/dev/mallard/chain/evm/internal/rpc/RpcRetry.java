@@ -23,7 +23,10 @@ public final class RpcRetry {
   /** The maximum number of retries, whose pauses add up to 3.1 seconds. */
   private static final int RETRIES_MAX = 5;
 
-  /** Matches the errors for a state that is too old, for which no wait helps. */
+  /**
+   * Matches the errors with which a chain node reports that it has pruned a block's state. A retry
+   * cannot help with these.
+   */
   private static final Pattern OLD_STATE =
       Pattern.compile("(?i)pruned|missing trie node|historical state");
 
@@ -37,7 +40,8 @@ public final class RpcRetry {
 
   /**
    * Sends a call with retries and returns the last response, which may be an error. An error or an
-   * empty result is {@linkplain #confirmed confirmed} first.
+   * empty result is returned only after {@linkplain #confirmed a repeated request has confirmed
+   * it}.
    */
   public static RpcResponse send(RpcEndpoint endpoint, RpcCall call) throws EndpointFaultException {
     return send(call, () -> endpoint.send(call));
@@ -56,10 +60,12 @@ public final class RpcRetry {
   }
 
   /**
-   * Accepts an error, or a result that may mean "no data", only the second time. Clients respond so
-   * for a block or state that one of their backends lacks, and have even reported a revert for it.
+   * Runs a request, and accepts an error or an empty result only when a response of the same kind
+   * arrives a second time. Endpoints give such responses when one of their backends lacks a block
+   * or its state, and have even reported a revert in that case.
    *
-   * @param wasRetried tells the errors that {@code request} has already confirmed
+   * @param wasRetried matches the errors that {@code request} has already retried, which need no
+   *     further confirmation
    */
   private static RpcResponse confirmed(
       RpcCall call, Requests<RpcResponse> request, Predicate<RpcResponse> wasRetried)
@@ -83,7 +89,11 @@ public final class RpcRetry {
         && failure.data().length() > "0x".length();
   }
 
-  /** Returns which of a few kinds of "no data" a response is, or empty if it is certain. */
+  /**
+   * Classifies a response that may only mean that the backend lacks the data, such as an error,
+   * null or an empty value. Returns the name of its kind, or empty if the response needs no
+   * confirmation.
+   */
   private static Optional<String> lack(RpcCall call, RpcResponse response) {
     return switch (response) {
       case RpcResponse.Failure failure when failure.isMethodMissing() -> Optional.empty();

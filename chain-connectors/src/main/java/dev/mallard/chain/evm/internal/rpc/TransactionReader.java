@@ -18,10 +18,16 @@ import org.web3j.utils.Numeric;
  * because clients differ in the others, above all for system transactions.
  */
 public final class TransactionReader {
-  /** OP Stack divides its operator fee's scalar by this until the Jovian upgrade. */
+  /**
+   * On OP Stack chains before the Jovian upgrade, the operator fee is a constant plus the gas used
+   * times a scalar, divided by this number.
+   */
   private static final BigInteger OPERATOR_FEE_DIVISOR = BigInteger.valueOf(1_000_000);
 
-  /** From the Jovian upgrade on, it multiplies the scalar by this. */
+  /**
+   * From OP Stack's Jovian upgrade on, the gas used times the operator fee's scalar is multiplied
+   * by this number, and not divided.
+   */
   private static final BigInteger OPERATOR_FEE_FACTOR = BigInteger.valueOf(100);
 
   private TransactionReader() {}
@@ -111,7 +117,8 @@ public final class TransactionReader {
     SubmissionStatus.Mined mined = outcome(response, hash);
     RpcObject receipt = response.object("a receipt");
     long gasUsed = mined.gasUsed();
-    // The order is kept, because Lotus has given two logs of one receipt the same index.
+    // The logs stay in the receipt's order and are not sorted by index, because the Filecoin client
+    // Lotus has given two logs of one receipt the same index.
     List<LogRecord> logs =
         receipt.has("logs") ? LogRecord.readAll(receipt.field("logs")) : List.of();
     return new EvmReceipt(
@@ -125,7 +132,11 @@ public final class TransactionReader {
         logs.stream().map(LogRecord::toWeb3j).toList());
   }
 
-  /** Only a receipt from the Jovian upgrade on has {@code daFootprintGasScalar}. */
+  /**
+   * Returns the operator fee that an OP Stack chain has charged for a transaction, in wei; 0 on
+   * other chains. Its formula changes with the Jovian upgrade, whose receipts are recognized by the
+   * field {@code daFootprintGasScalar}.
+   */
   private static BigInteger operatorFee(RpcObject receipt, long gasUsed)
       throws EndpointFaultException {
     BigInteger scaled =

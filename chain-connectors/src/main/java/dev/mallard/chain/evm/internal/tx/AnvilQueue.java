@@ -13,8 +13,8 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Works around a race in the transaction pool of anvil 1.7. If a transaction arrives just as the
- * account's previous one is mined, anvil may queue it forever, waiting for that previous one. Only
- * senders that never replace a stalled transaction need this.
+ * account's previous transaction is mined, anvil may queue it forever, waiting for that
+ * predecessor. Only senders that never replace a stalled transaction need this workaround.
  */
 public final class AnvilQueue {
   private final RpcEndpoint endpoint;
@@ -34,7 +34,8 @@ public final class AnvilQueue {
       return;
     }
     try {
-      // Anvil refuses a duplicate, and anvil_dropTransaction ignores queued transactions.
+      // Clear the account's whole pool first: anvil refuses a transaction that it already holds,
+      // and anvil_dropTransaction does not remove queued transactions.
       JsonNode _ = call("anvil_removePoolTransactions", account.toHex()).value();
       JsonNode _ = call("eth_sendRawTransaction", sent.raw()).value();
     } catch (EndpointFaultException failed) {
@@ -43,7 +44,10 @@ public final class AnvilQueue {
     }
   }
 
-  /** Returns whether the nonce is the account's next one, and yet is queued, with no other. */
+  /**
+   * Returns whether anvil holds the transaction with this nonce as queued (not executable),
+   * although the nonce is the account's next one. It must be the account's only queued transaction.
+   */
   private boolean isStuck(BridgeAddress account, long nonce) {
     try {
       if (!isAnvil()
@@ -61,7 +65,10 @@ public final class AnvilQueue {
     }
   }
 
-  /** Asks for the client's name once. An endpoint that gives none counts as another client. */
+  /**
+   * Returns whether the endpoint is anvil. The client's name is requested only once, and an
+   * endpoint that gives no name is assumed not to be anvil.
+   */
   private boolean isAnvil() throws EndpointFaultException {
     if (isAnvil == null) {
       isAnvil =

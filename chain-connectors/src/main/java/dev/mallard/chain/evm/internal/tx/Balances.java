@@ -11,8 +11,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Reads the balances of a node's own accounts. A balance that has become zero is requested again,
- * because some clients report zero for a state that they lack. Thread-safe.
+ * Reads the balances of a node's own accounts. If a balance reads as zero and did not the last
+ * time, it is requested again, because some clients report zero when they lack the block's state.
+ * Thread-safe.
  */
 final class Balances {
   private final Set<BridgeAddress> emptyAccounts = ConcurrentHashMap.newKeySet();

@@ -8,14 +8,18 @@ import dev.mallard.chain.evm.internal.probe.EvmTrial;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
 
 /**
- * Knows the most gas that a delivery can need, and the most that it may get ([DLV-2]). Both depend
- * on the chain's gas for new state, which is measured only after a sign that it may have risen.
+ * Computes the most gas that a delivery can need, and the highest gas limit that it may be given
+ * ([DLV-2]). These bounds depend on what the chain charges for new state, which is measured only
+ * after a sign that it may have risen.
  */
 final class DeliveryBounds {
   private final RpcPool pool;
   private final NonceQueue queue;
 
-  /** The highest costs that were measured. Gas that a delivery does not use is not charged. */
+  /**
+   * The highest gas costs of new state that were measured so far. They are never lowered, because
+   * gas that a delivery does not use is not charged.
+   */
   private volatile StateGas costs = StateGas.PRAGUE;
 
   private volatile boolean isMeasurementDue;
@@ -25,7 +29,10 @@ final class DeliveryBounds {
     this.queue = queue;
   }
 
-  /** Returns a gas limit that suffices whatever the recipients do, at the known costs. */
+  /**
+   * Returns a gas limit that suffices for the delivery whatever its recipients do, at the gas costs
+   * that were measured so far.
+   */
   long worstCase(Delivery delivery) {
     return new WorstCaseGas(costs).gas(delivery);
   }
@@ -39,12 +46,19 @@ final class DeliveryBounds {
     return !measured.equals(known);
   }
 
-  /** Records that a delivery was mined and reverted, perhaps because of a fork. */
+  /**
+   * Records that a delivery was mined and reverted. A hard fork may have raised the gas for new
+   * state, so that gas will be measured again.
+   */
   void onReverted() {
     isMeasurementDue = true;
   }
 
-  /** Returns the highest gas limit of a delivery that could be split. It forms no reservoir. */
+  /**
+   * Returns the highest gas limit of a delivery that could be split into smaller ones. On a chain
+   * with raised costs for new state, it is at most {@link StateGas#EXECUTION_GAS_MAX}, because any
+   * excess would form a reservoir of gas that all recipients can use.
+   */
   long usualMax() throws ChainUnavailableException {
     long configured = queue.gasMax();
     if (isMeasurementDue || (configured > StateGas.EXECUTION_GAS_MAX && !costs.isRepriced())) {
@@ -54,9 +68,11 @@ final class DeliveryBounds {
   }
 
   /**
-   * Returns the highest gas limit of a single bundle that needs the given gas: the usual maximum if
-   * that suffices, else the most that forms no reservoir, else the chain's limit. A reservoir is
-   * the last resort, because recipients can use it beyond their gas limits, at this node's expense.
+   * Returns the highest gas limit for a delivery of a single bundle that needs the given gas. That
+   * is {@link #usualMax} if it suffices, else {@link StateGas#EXECUTION_GAS_MAX} if that suffices
+   * and the chain allows it, else the chain's limit. Gas above {@code EXECUTION_GAS_MAX} is the
+   * last resort, because it forms a reservoir that recipients can use beyond their own gas limits,
+   * at this node's expense.
    */
   long maxFor(long needed) throws ChainUnavailableException {
     long usual = usualMax();

@@ -118,7 +118,10 @@ record DeliverySimulation(BridgeAddress from, BridgeAddress inbox, ChainTip tip)
     return verdict(estimate, gasMax, !stateOverrides.isEmpty());
   }
 
-  /** Estimates a delivery on the newest state with no gas limit; 0 if the endpoint refuses. */
+  /**
+   * Estimates a delivery's gas on the newest state, without setting a gas limit. Returns 0 if the
+   * endpoint responds with an error.
+   */
   long estimateWithoutCap(RpcEndpoint endpoint, String data) throws EndpointFaultException {
     Map<String, String> call = Map.of("from", from.toHex(), "to", inbox.toHex(), "data", data);
     RpcResponse estimate = endpoint.send(new RpcCall("eth_estimateGas", List.of(call, "latest")));

@@ -89,7 +89,10 @@ public final class EvmSubmitter implements DeliverySubmitter {
     this.simulation = new DeliverySimulation(payer, inbox, pool.tip());
   }
 
-  /** The successor shares the account's queue, which holds the pending nonces and offered fees. */
+  /**
+   * Returns a new submitter to replace this one after it has stalled. The new submitter shares the
+   * account's {@link NonceQueue}, which holds the pending nonces and the fees offered for them.
+   */
   @Override
   public Optional<DeliverySubmitter> successor() {
     return Optional.of(new EvmSubmitter(this));
@@ -196,8 +199,9 @@ public final class EvmSubmitter implements DeliverySubmitter {
   }
 
   /**
-   * Returns the gas that a delivery needs if no limit of this node applies, or 0 if the endpoint
-   * does not tell. A rollup that charges data as gas exceeds the computed worst case.
+   * Returns the endpoint's estimate of a delivery's gas if no gas limit of this node applies, or 0
+   * if the estimate fails. The estimate can exceed the computed worst case, on a rollup that
+   * charges for data in gas.
    */
   private long gasWithoutCap(Delivery delivery, String data) {
     try {

@@ -94,9 +94,10 @@ public record FeePolicy(FeeOptions options) {
   }
 
   /**
-   * Returns the next offer against a pooled transaction whose fees are unknown, or empty if the
-   * fees cannot rise. Both parts double, because geth compares each. The tip rises by at least 1/8
-   * of the suggested fee, because Besu compares the sum of base fee and tip.
+   * Returns higher fees with which to try again to replace a pooled transaction whose fees are
+   * unknown, or empty if the fees cannot rise. The tip and the fee cap both double, because geth
+   * compares each of them. The tip rises by at least 1/8 of the suggested fee, because Besu
+   * compares the sum of base fee and tip.
    *
    * @param affordable the highest fee per gas that the account can pay
    */

@@ -55,8 +55,9 @@ public final class GasLimitPolicy {
   private int guesses = GUESSES_MAX;
 
   /**
-   * Returns a policy without estimates. It continues a run of worst-case gas limits, so that a
-   * recipient cannot make another delivery revert.
+   * Returns a copy of this policy that has forgotten its gas estimates. If a reverted delivery has
+   * started a series of worst-case gas limits, the copy continues that series, so that a recipient
+   * cannot make another delivery revert.
    */
   synchronized GasLimitPolicy withoutEstimates() {
     GasLimitPolicy next = new GasLimitPolicy();
@@ -84,7 +85,8 @@ public final class GasLimitPolicy {
   }
 
   /**
-   * Records that a pool has refused a delivery. Its gas may be the cause, so an estimate is due.
+   * Records that a pool has refused a delivery. Its gas limit may be the cause, so the next limit
+   * comes from a new estimate and is not extrapolated.
    */
   synchronized void onRefused() {
     guesses = GUESSES_MAX;

@@ -27,14 +27,20 @@ public final class NonceCheck {
   /** The maximum number of blocks that one search reads. Ethereum finalizes 32 at a time. */
   private static final int BLOCKS_MAX = 128;
 
-  /** The number of blocks after a checkpoint that are read if the node lacks their state. */
+  /**
+   * The number of blocks after the caller's {@code checkpoint} that {@link #findSince} reads one by
+   * one, if the chain node lacks the state for a binary search.
+   */
   private static final int OLD_BLOCKS_MAX = 2_048;
 
   private final RpcPool pool;
   private final BridgeAddress account;
   private final long nonce;
 
-  /** The tag of the newest block that counts. */
+  /**
+   * The block tag up to which the search goes: {@code finalized}, or {@code latest} in a check that
+   * does not wait for finality.
+   */
   private final String tag;
 
   /** The highest block that has been searched. Later searches read only newer blocks. */
@@ -54,7 +60,10 @@ public final class NonceCheck {
     this.nonce = nonce;
   }
 
-  /** Returns a check that treats every block as final, so that a reorg can undo its result. */
+  /**
+   * Returns a check that also searches the blocks that are not final yet. A reorg can therefore
+   * undo its result.
+   */
   NonceCheck withoutFinality() {
     return new NonceCheck(pool, account, nonce, "latest");
   }
@@ -72,8 +81,9 @@ public final class NonceCheck {
   }
 
   /**
-   * Finds the finalized transaction with the nonce, at any age if the node has that block's state.
-   * Otherwise searches the newest finalized blocks, and those that follow the checkpoint.
+   * Finds the finalized transaction that used the nonce. If the chain node has the historical
+   * state, a binary search finds it at any age. Otherwise this method searches the newest finalized
+   * blocks, and then the blocks that follow block {@code checkpoint}.
    */
   public Optional<NonceUse> findSince(long checkpoint) throws ChainUnavailableException {
     return pool.read(

@@ -99,7 +99,10 @@ public final class NonceQueue {
   /** The highest gas limit of one transaction, derived from the last block that was read. */
   private volatile long gasMax;
 
-  /** Whether a resend has needed the minimum price since the chain last reported none. */
+  /**
+   * Whether a stalled transaction had to be resent at the chain's apparent minimum price, {@link
+   * GasPrice#minimum}. It is reset when the chain shows no such minimum.
+   */
   private volatile boolean isMinimumNeeded;
 
   /**
@@ -229,7 +232,10 @@ public final class NonceQueue {
         delivery -> belongsTo(delivery, stream) && delivery.call().firstIndex() >= firstIndex);
   }
 
-  /** Frees a delivery's nonce, and those of its successors, which would revert without it. */
+  /**
+   * Stops tracking a delivery, which frees its nonce. The stream's later deliveries are abandoned
+   * too, because they would revert without it.
+   */
   private void giveUp(PendingDelivery delivery) {
     deliveries.remove(delivery);
     delivery.call().stream().ifPresent(stream -> abandonFrom(stream, delivery.call().firstIndex()));
@@ -323,7 +329,8 @@ public final class NonceQueue {
     BigInteger largest = largestDelivery(state.price());
     Optional<Submission> refusal = balance.refusal(offer, before, state, largest);
     if (refusal.isPresent() && !isPooled(nonce, state)) {
-      // The fees may be those of an earlier offer at a higher price, which no pool seems to hold.
+      // The fees may have been carried over from an earlier broadcast under this nonce, at a higher
+      // gas price. No pool seems to hold that transaction, so try the current price.
       offer = Offer.next(call, null, sender, price);
       refusal = balance.refusal(offer, before, state, largest);
     }
@@ -345,7 +352,11 @@ public final class NonceQueue {
     };
   }
 
-  /** Broadcasts a routine call behind the deliveries, or throws {@link RoutineSender.Withheld}. */
+  /**
+   * Broadcasts a transaction of routine work, such as releasing a delayed payout, with the next
+   * nonce after the pending deliveries. Throws {@link RoutineSender.Withheld} if the transaction
+   * could hinder deliveries.
+   */
   synchronized TransactionSender.Broadcast sendRoutine(
       DeliveryCall call, Consumer<SenderAccount.Signed> beforeOffer)
       throws ChainUnavailableException {
@@ -475,7 +486,10 @@ public final class NonceQueue {
     return new SubmissionStatus.Pending(delivery.current());
   }
 
-  /** Stops tracking a delivery that has a receipt. Returns false unless its nonce is used. */
+  /**
+   * Stops tracking a delivery for which the caller has found a receipt, provided that the account's
+   * state shows its nonce as used. Returns whether the nonce is used.
+   */
   synchronized boolean tryComplete(Submission.Sent sent) throws ChainUnavailableException {
     long nonce = findDelivery(sent).map(PendingDelivery::nonce).orElse(sent.nonce());
     boolean isUsed = nonce < minedCount || nonce < refreshAccount().mined();
@@ -504,7 +518,8 @@ public final class NonceQueue {
       return;
     }
     if (waiting.size() > 1 && waiting.getFirst().isGivenUp()) {
-      // Its caller has not checked it since the last round, and may never do so.
+      // The previous resend gave this transaction up. Its sender has not asked for its status
+      // since, and may never do so, so its nonce is freed here.
       giveUp(waiting.getFirst());
       resendIfStalled(state);
       return;
@@ -553,7 +568,8 @@ public final class NonceQueue {
     Duration pending = Duration.between(lastProgressAt, clock.instant());
     GasPrice price = state.price();
     if (price.minimum().signum() > 0) {
-      // A timeout suffices: some chains produce no block until a transaction pays their minimum.
+      // Pay the chain's apparent minimum price even if no blocks were produced: some chains produce
+      // no block until a transaction pays their minimum.
       price = price.withMinimum();
       if (isFeeTooLow || pending.compareTo(STALLED_AFTER) >= 0) {
         isMinimumNeeded = true;

@@ -21,7 +21,10 @@ final class PendingDelivery {
    */
   static final int TRANSACTIONS_MAX = 60;
 
-  /** The number of refused resends after which a delivery is given up, if the cause may pass. */
+  /**
+   * The number of refused resends after which a delivery is given up, if the cause of the refusals
+   * may be temporary.
+   */
   private static final int REFUSALS_MAX = 3;
 
   private final DeliveryCall call;
@@ -83,13 +86,13 @@ final class PendingDelivery {
   }
 
   /**
-   * Records that pools have refused to take the transaction again. A refusal for its size, its gas
-   * limit or the endpoint's fee cap gives the delivery up at once. A refusal for its cost, or for
-   * an unknown reason, does so after {@link #REFUSALS_MAX} times.
+   * Records that the pools have refused a resend of the transaction. If they refuse its size, its
+   * gas limit or a fee above the endpoint's cap, the delivery is given up at once. If the account
+   * cannot pay, or the reason is unknown, it is given up after {@link #REFUSALS_MAX} refusals.
    *
-   * @param isHeld whether a pool may still hold a transaction with its nonce. A refusal whose cause
-   *     may pass then never gives it up, because the next attempt could duplicate it under another
-   *     nonce
+   * @param isHeld whether a pool may still hold a transaction with the delivery's nonce. If so,
+   *     refusals of the second kind never give the delivery up, because the next attempt could
+   *     duplicate it under another nonce
    */
   void onRefused(SendVerdict verdict, BooleanSupplier isHeld) {
     refusals =

@@ -36,7 +36,10 @@ public final class PendingTransaction {
    */
   private static final int REFUSALS_MAX = 5;
 
-  /** Ethereum finalizes a block after 13 to 19 minutes. */
+  /**
+   * How long to wait until a block with a competing transaction is final. Ethereum finalizes a
+   * block after 13 to 19 minutes.
+   */
   private static final Duration FINALITY_TIMEOUT = Duration.ofMinutes(30);
 
   private final TransactionSender sender;
@@ -56,7 +59,10 @@ public final class PendingTransaction {
   private State state = State.UNSENT;
   private int refusals;
 
-  /** Whether a pool has ever held a version, also in an earlier run. */
+  /**
+   * Whether a pool has ever held this transaction, with any fees, in this or an earlier run of the
+   * command.
+   */
   private boolean wasPooled;
 
   private String status = "";
@@ -92,7 +98,7 @@ public final class PendingTransaction {
     this.beforeSending = beforeSending;
   }
 
-  /** Signs the first version, and sends nothing. */
+  /** Signs the transaction with the currently suggested fees, and sends nothing. */
   public SenderAccount.Signed sign() throws ChainUnavailableException {
     price = sender.affordable(price, account, template);
     return account.sign(template, nonce, sender.suggest(price), sender.isLegacy(price));
@@ -107,8 +113,9 @@ public final class PendingTransaction {
   }
 
   /**
-   * Continues from versions that are already signed. The first broadcast repeats the newest one,
-   * unless a pool holds that with fees that no longer suffice.
+   * Resumes a transaction that was signed earlier, in one or more versions with different fees. The
+   * first broadcast repeats the newest version. If a pool holds that version and its fees are below
+   * the current price, the first broadcast raises the fees instead.
    */
   public void continueFrom(
       List<Hash32> versions, Fees newest, TransactionClient.Progress progress) {
@@ -165,7 +172,11 @@ public final class PendingTransaction {
     throw new UnconfirmedException(names(hashes), status);
   }
 
-  /** Acts on another transaction that has the nonce in a block which may not be final yet. */
+  /**
+   * Checks whether another transaction has used the nonce, in a block that need not be final. If
+   * so, throws {@link NonceTakenException}, or for {@link Contention#AWAIT_FINALITY} extends the
+   * wait so that the block can become final.
+   */
   private void checkRecentBlocks(NonceCheck recent, Contention contention, TimedWait wait)
       throws ChainUnavailableException, NonceTakenException {
     if (!recent.isTakenByAnother(hashes)) {
@@ -252,7 +263,8 @@ public final class PendingTransaction {
     Fees higher = sender.outbidUnknown(account, template, nonce, fees, price);
     TransactionSender.Broadcast sent =
         sender.send(account, template, nonce, higher, price, this::onSigned);
-    // The sender lowers fees that exceed the endpoint's cap, so raising them again would never end.
+    // TransactionSender lowers fees that exceed the endpoint's fee cap. If it has done so, raising
+    // them again would loop forever.
     boolean isCapped = sent.signed().fees().feePerGas().compareTo(higher.feePerGas()) < 0;
     if (sent.verdict().isRejection() || (isCapped && sent.verdict() == SendVerdict.OUTBID)) {
       throw new NotReplacedException(nonce, higher.feePerGas());

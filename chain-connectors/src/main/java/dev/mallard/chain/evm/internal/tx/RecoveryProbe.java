@@ -16,7 +16,10 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * size, recipient or fee. Not thread-safe.
  */
 final class RecoveryProbe {
-  /** Covers a repricing such as EIP-7623, which made call data up to 2.5 times as expensive. */
+  /**
+   * The most by which {@link #isAcceptedWithMoreGas} multiplies a refused delivery's gas limit. It
+   * covers a repricing such as EIP-7623, which made call data up to 2.5 times as expensive.
+   */
   private static final int GAS_FACTOR = 3;
 
   private final RpcPool pool;
@@ -27,7 +30,10 @@ final class RecoveryProbe {
       Optional.empty();
   private volatile Optional<Refused> refused = Optional.empty();
 
-  /** The highest gas limit that {@link #simulation} considers. A higher result is no estimate. */
+  /**
+   * The highest gas limit that {@link #simulation} considers. A higher result is not an estimate,
+   * and only means that the simulation ran out of gas.
+   */
   private volatile long simulationGasMax;
 
   /** Whether {@link #simulation} is that of the refused delivery, and not of a later one. */
@@ -36,7 +42,10 @@ final class RecoveryProbe {
   /** The gas limit that {@link #isAcceptedWithMoreGas} has tried last, or 0. */
   private volatile long raisedGas;
 
-  /** The newest deliveries that a pool has accepted, by their first entry. */
+  /**
+   * The gas needs of the most recent deliveries that a pool has accepted, keyed by the index of
+   * each delivery's first entry.
+   */
   private final NavigableMap<Long, Size> accepted = new ConcurrentSkipListMap<>();
 
   private record Size(long gasMin, boolean isSplittable) {}
@@ -66,7 +75,10 @@ final class RecoveryProbe {
     this.payer = payer;
   }
 
-  /** Returns a probe that repeats the same steps. It may be called from any thread. */
+  /**
+   * Returns a copy that remembers the same simulation and refused delivery. This method may be
+   * called from any thread.
+   */
   RecoveryProbe copy() {
     RecoveryProbe copy = new RecoveryProbe(pool, queue, bounds, payer);
     copy.simulation = simulation;
@@ -111,8 +123,9 @@ final class RecoveryProbe {
   }
 
   /**
-   * Keeps a stalled delivery that the queue has given up. Nothing else would test whether its
-   * health problem has ended, because other validators may make all further deliveries.
+   * Remembers a stalled delivery that the nonce queue has given up, so that {@link #run} can
+   * broadcast it again. Nothing else would test whether the reported sending problem has ended,
+   * because other validators may make all further deliveries.
    */
   void onGivenUp(DeliveryCall call, long nonce) {
     Size size = accepted.get(call.firstIndex());
@@ -167,9 +180,10 @@ final class RecoveryProbe {
   }
 
   /**
-   * Offers a delivery that can no longer be simulated with more gas. An error of unknown wording
-   * may mean that the chain now demands more, which the next delivery's estimate would meet. Each
-   * probe adds a quarter, because some chains charge for unused gas.
+   * Broadcasts a refused delivery again with a higher gas limit, and returns whether a pool accepts
+   * it. This is for a delivery whose gas cannot be simulated again. An unrecognized error may then
+   * mean that the chain demands more gas, which the next delivery would get from its own estimate.
+   * Each call adds only a quarter, because some chains charge for unused gas.
    */
   private boolean isAcceptedWithMoreGas(Refused delivery) throws ChainUnavailableException {
     long gas = delivery.call().gas();
@@ -200,8 +214,8 @@ final class RecoveryProbe {
   }
 
   /**
-   * Returns whether the verdict means that the next delivery would fail too, even with fewer
-   * bundles.
+   * Returns whether a pool's response to the rebroadcast delivery means that the next delivery
+   * would fail too, even with fewer bundles.
    *
    * @param isGasCurrent whether the offered gas limit follows a new simulation
    */

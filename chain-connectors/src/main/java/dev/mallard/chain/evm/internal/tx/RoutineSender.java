@@ -19,7 +19,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Sends the transactions of routine work with the submitter's nonces, within a budget. Thread-safe.
+ * Sends the transactions of a node's routine work, such as releasing delayed payouts, within a
+ * spending budget. They share the account and the {@link NonceQueue} of the deliveries.
+ * Thread-safe.
  */
 public final class RoutineSender {
   /** How often a transaction whose nonce is used is looked up before it counts as replaced. */
@@ -29,12 +31,18 @@ public final class RoutineSender {
   private final BridgeAddress payer;
   private final NonceQueue queue;
 
-  /** Each budget's reservation for {@link #reservedNonce}. Only one transaction can use it. */
+  /**
+   * The wei that each budget has set aside for the transaction with {@link #reservedNonce}. Only
+   * one transaction with that nonce can be mined, so further attempts under it share the amount.
+   */
   private final Map<Budget, BigInteger> reserved = new HashMap<>();
 
   private long reservedNonce = -1;
 
-  /** Ends an attempt before a transaction is offered. */
+  /**
+   * Aborts an attempt to send a routine transaction before the transaction is broadcast, and
+   * carries the result to return.
+   */
   static final class Withheld extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -76,14 +84,18 @@ public final class RoutineSender {
       if (sent.isPooled()) {
         return new Tracker(sent.signed(), budget);
       }
-      // The reservation stays, because an endpoint can forward a transaction that it has rejected.
+      // The cost stays charged to the budget, because an endpoint can forward a transaction that it
+      // has rejected.
       return new RoutineWork.Postponed(sent.refusal());
     } catch (Withheld withheld) {
       return withheld.result;
     }
   }
 
-  /** Names a custom error. The endpoint's message has the text of any other failure. */
+  /**
+   * Describes a failed simulation: by the error's name if a contract reverted with a custom error,
+   * and otherwise by the endpoint's message.
+   */
   private static String reason(RpcResponse.Failure failure) {
     boolean isCustom =
         failure.data().length() > "0x".length()
@@ -91,7 +103,11 @@ public final class RoutineSender {
     return isCustom ? failure.errorName() : failure.toString();
   }
 
-  /** The estimate fails only if the call does, and not if the endpoint is at fault. */
+  /**
+   * Requests a gas estimate for a call, and returns the response, which is an error if the call
+   * fails. An endpoint that lacks the block's state counts as faulty, and the next endpoint is
+   * tried.
+   */
   private RpcResponse estimate(BridgeAddress to, String data, long gasMax)
       throws ChainUnavailableException {
     Map<String, String> transaction =
@@ -150,7 +166,8 @@ public final class RoutineSender {
       Optional<SubmissionStatus.Mined> mined =
           new TransactionLookup(pool).find(List.of(signed.hash())).mined();
       if (mined.isEmpty()) {
-        // The reservation stays, because the endpoint may only lack the receipt.
+        // The cost stays charged to the budget, because the transaction may have been mined and the
+        // endpoint may only lack its receipt.
         return ++lookups < LOOKUPS_MAX ? Progress.PENDING : Progress.LOST;
       }
       settle(signed.fees().feePerGas().multiply(BigInteger.valueOf(mined.get().gasUsed())));

@@ -12,10 +12,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The account's one transaction of routine work. The {@link NonceQueue} knows it only as an offer,
- * so it never resends it or raises its fee, and treats its nonce as free once it is stuck. Until
- * then deliveries follow it: replacing a transaction that is about to be mined would cost the
- * delivery its nonce, and so some blocks. Guarded by the queue's lock.
+ * Tracks the account's single pending transaction of routine work, such as the release of a delayed
+ * payout. The {@link NonceQueue} records only that it was broadcast. So the queue never resends it
+ * or raises its fee, and reuses its nonce once it is stuck. Until then deliveries take later
+ * nonces: a delivery that tried to replace a transaction which is about to be mined would lose that
+ * nonce, and be delayed by some blocks. Guarded by the queue's lock.
  */
 final class RoutineSlot {
   private final FeeOptions options;
@@ -57,7 +58,8 @@ final class RoutineSlot {
   }
 
   /**
-   * Returns whether an offer is the routine transaction, and can be expected in the next blocks.
+   * Returns whether the broadcast under the given nonce is the routine transaction, and is still
+   * expected to be mined in the next blocks. Deliveries must then not reuse that nonce.
    */
   boolean holds(long offered, Offer offer, AccountState state) {
     return offered == nonce
@@ -76,8 +78,8 @@ final class RoutineSlot {
   }
 
   /**
-   * Withholds a transaction that would take the balance of a delivery, or that a delivery could not
-   * outbid.
+   * Throws {@link RoutineSender.Withheld} if a routine transaction would spend funds that
+   * deliveries need, or if its fees are so high that a delivery could not replace it.
    *
    * @param spare the balance that deliveries do not need
    */

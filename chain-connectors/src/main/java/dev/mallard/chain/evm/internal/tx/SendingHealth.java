@@ -108,7 +108,8 @@ public final class SendingHealth {
   }
 
   /**
-   * Counts a transaction that was given up as rejected, so that an accepted one ends the problem.
+   * Counts a transaction that the nonce queue has given up as a rejection, so that the reported
+   * problem is cleared when a pool next accepts a transaction.
    */
   synchronized void onGivenUp() {
     refusals = Math.max(1, refusals);

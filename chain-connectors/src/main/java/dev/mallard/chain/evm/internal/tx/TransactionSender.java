@@ -91,7 +91,10 @@ public final class TransactionSender {
     return Math.min(policy.options().gasMax(), chainGasMax(price));
   }
 
-  /** Returns the profile's gas limit of a transaction, capped slightly below the block's. */
+  /**
+   * Returns the highest gas limit that the chain accepts for a transaction: the limit in the
+   * chain's profile, or slightly less than the block gas limit if that is lower.
+   */
   long chainGasMax(GasPrice price) {
     return Math.min(
         transactionGasMax, price.blockGasMax() - price.blockGasMax() / GAS_LIMIT_MARGIN_DIVISOR);
@@ -108,8 +111,9 @@ public final class TransactionSender {
   }
 
   /**
-   * Returns the price without its minimum if the funds suffice only for the suggested tip, because
-   * that minimum may be just another sender's price. Otherwise returns the price unchanged.
+   * Returns a price that ignores the chain's apparent minimum ({@link GasPrice#minimum}) if the
+   * funds cover the suggested tip but not that minimum. The apparent minimum may be just the price
+   * that another sender has paid. Otherwise returns the price unchanged.
    */
   GasPrice affordable(GasPrice price, long gas, BigInteger funds) {
     BigInteger feeMax = funds.divide(BigInteger.valueOf(Math.max(1, gas)));
@@ -120,7 +124,10 @@ public final class TransactionSender {
         : price;
   }
 
-  /** As {@link #affordable(GasPrice, long, BigInteger)}, but reads the balance if it matters. */
+  /**
+   * Like {@link #affordable(GasPrice, long, BigInteger)}, but reads the account's balance itself,
+   * and only if the price includes an apparent minimum.
+   */
   GasPrice affordable(GasPrice price, SenderAccount account, TransactionTemplate template)
       throws ChainUnavailableException {
     if (!price.isMinimumPaid()) {
@@ -138,9 +145,10 @@ public final class TransactionSender {
   }
 
   /**
-   * Returns the next offer against a pooled transaction whose fees are unknown.
+   * Returns higher fees with which to try again to replace a pooled transaction whose fees are
+   * unknown.
    *
-   * @throws NotReplacedException if the maximum fee or the balance allows no higher one
+   * @throws NotReplacedException if the maximum fee or the balance allows no higher fees
    */
   public Fees outbidUnknown(
       SenderAccount account, TransactionTemplate template, long nonce, Fees refused, GasPrice price)
@@ -273,7 +281,10 @@ public final class TransactionSender {
         .filter(minimal -> minimal.feePerGas().compareTo(refused.feePerGas()) < 0);
   }
 
-  /** Returns the fees for the other transaction type, or empty if the type cannot change. */
+  /**
+   * Switches between legacy and EIP-1559 transactions after a pool has refused the type, and
+   * returns the fees for the new type. Returns empty if the type cannot change.
+   */
   private Optional<Fees> switchType(boolean wasLegacy, GasPrice price) {
     isTypedRefused = !wasLegacy;
     return isLegacy(price) == wasLegacy ? Optional.empty() : Optional.of(suggest(price));
