@@ -58,8 +58,9 @@ public record ContractsVersion(long major, long minor) {
               + " chain");
 
   /**
-   * A weakness of versions 2.0 and 2.1. It does not apply to version 1, which has no procedure for
-   * recovery from a forgery, and so no notice period that ends a pause.
+   * A weakness of versions 2.0 and 2.1, in which recovery from a forgery includes a notice period
+   * during which payouts must not be paused. It is not listed for version 1, which has no such
+   * recovery, so its payouts can stay paused.
    */
   private static final String STORED_FORGERY_WEAKNESS =
       "forgers can store failed transfers and claims, and have them paid after a pause has ended";

@@ -87,11 +87,18 @@ public final class BridgeAbi {
   public static final BridgedToken TOKEN =
       BridgedToken.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
 
-  /** Encodes the calls that all stake adapters inherit, and those of the QBFT contract adapter. */
+  /**
+   * Encodes the calls that all stake adapters inherit, and those of the adapter {@code
+   * QbftContractStake}. A stake adapter reports the weights of a chain's own validators to the
+   * StakeRegistry.
+   */
   public static final QbftContractStake ADAPTER =
       QbftContractStake.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
 
-  /** Encodes calls of the QBFT header adapter. */
+  /**
+   * Encodes calls of the contract that learns a QBFT chain's validators from block headers, and
+   * reports them to the StakeRegistry.
+   */
   public static final QbftHeaderStake HEADER_STAKE =
       QbftHeaderStake.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
 

@@ -9,7 +9,10 @@ import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 import org.apache.tuweni.bytes.Bytes;
 
-/** The views and events of the council of a chain's validators. Times are in seconds. */
+/**
+ * The views and events of the Council contract, through which a chain's validators vote on
+ * administrative calls. Times are in seconds.
+ */
 public record CouncilReader(BridgeAddress contract) {
 
   public static final EventType<Vote> AGREED =
@@ -31,7 +34,11 @@ public record CouncilReader(BridgeAddress contract) {
   public record Proposal(
       BridgeAddress target, BigInteger readyAt, BigInteger closesAt, boolean isMade, Bytes data) {}
 
-  /** A key gave or withdrew its approval, which left the proposal with this {@code readyAt}. */
+  /**
+   * The event that a validator's bridge key gave or withdrew its approval of a proposal. {@code
+   * readyAt} is the time from which the proposal can then be executed, or zero if it lacks a
+   * quorum.
+   */
   public record Vote(long id, BridgeAddress key, boolean agrees, BigInteger readyAt) {}
 
   /** The stake that approves a proposal, and the stake that it needs. */

@@ -17,7 +17,8 @@ public record DeliveredEntry(long gasLimit, int flags, BigInteger fee, int paylo
   private static final int ENTRIES = 1;
 
   /**
-   * Decodes the last entries of a call. Like the Inbox, it does not read the entries before them.
+   * Decodes the last {@code count} entries in the call data of {@code Inbox.deliver}. Like the
+   * Inbox, which skips entries that it already has, it does not read the entries before them.
    *
    * @param input the call data in hex
    * @throws IOException if the data is not a well-formed call with that many entries

@@ -4,10 +4,16 @@ import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 import org.web3j.abi.datatypes.Event;
 
-/** The message of a transfer or a gas purchase, and the account that has sent it. */
+/**
+ * Identifies the outgoing message that carries a token transfer or a purchase of gas, by its
+ * destination chain and entry index, and names the account that has sent it.
+ */
 public record Departure(BigInteger destination, long index, BridgeAddress sender) {
 
-  /** Returns the decoder of an event that has these indexed arguments. It reads no other. */
+  /**
+   * Returns a decoder for an event whose three indexed arguments are the destination, the index and
+   * the sender. The decoder ignores the event's other arguments.
+   */
   static EventType<Departure> of(Event event) {
     return new EventType<>(
         event,

@@ -35,7 +35,10 @@ public record Erc20Reader(BridgeAddress contract) {
     return new View<>(contract, TOKEN.name(), Erc20Reader::text);
   }
 
-  /** Reads the symbol, like {@link #name}. */
+  /**
+   * Reads the token's symbol, which may have any length and characters; empty if the result is not
+   * text.
+   */
   public View<String> symbol() {
     return new View<>(contract, TOKEN.symbol(), Erc20Reader::text);
   }
@@ -47,7 +50,9 @@ public record Erc20Reader(BridgeAddress contract) {
     return new View<>(contract, TOKEN.name(), Erc20Reader::string);
   }
 
-  /** Reads the symbol, like {@link #requiredName}. */
+  /**
+   * Reads the symbol of one of Mallard's own tokens, for which any result but a string is an error.
+   */
   public View<String> requiredSymbol() {
     return new View<>(contract, TOKEN.symbol(), Erc20Reader::string);
   }

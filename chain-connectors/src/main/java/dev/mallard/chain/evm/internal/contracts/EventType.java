@@ -29,7 +29,10 @@ public final class EventType<T> {
     return topic;
   }
 
-  /** Decodes a log for the connector. */
+  /**
+   * Decodes a log that the connector has read. A malformed log, or a log of another event, counts
+   * as a fault of the RPC endpoint.
+   */
   public T read(LogRecord log) throws EndpointFaultException {
     if (log.topics().indexOf(topic) != 0) {
       throw new EndpointFaultException("malformed response: a log of another event");
@@ -38,7 +41,7 @@ public final class EventType<T> {
   }
 
   /**
-   * Decodes a log for an operation.
+   * Decodes a log in web3j's form, as the code behind commands and the REST API reads it.
    *
    * @throws IllegalArgumentException if the log is malformed, or of another event
    */

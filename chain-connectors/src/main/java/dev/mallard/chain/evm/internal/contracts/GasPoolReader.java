@@ -6,7 +6,10 @@ import dev.mallard.contracts.GasPool;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 
-/** The views of a gas pool. Amounts are in wei. */
+/**
+ * The views of a gas pool, a contract through which a sponsor sells one chain's native token for
+ * another's, so that a recipient can pay for gas. Amounts are in wei.
+ */
 public record GasPoolReader(BridgeAddress contract) {
 
   public static final EventType<Peer> PEER_SET =
@@ -16,13 +19,16 @@ public record GasPoolReader(BridgeAddress contract) {
 
   public static final EventType<Departure> GAS_BOUGHT = Departure.of(GasPool.GASBOUGHT_EVENT);
 
-  /** The pool was linked with a remote chain's pool. */
+  /** The event that this gas pool was connected to its counterpart on a remote chain. */
   public record Peer(BigInteger chain, BridgeAddress pool) {}
 
   /** The price of a remote chain's native token, which is valid until a time in seconds. */
   public record Offer(BigInteger rate, BigInteger expiresAt) {}
 
-  /** The bounds on what the purchases of one remote chain may take. */
+  /**
+   * The most that one purchase may pay out or cost on this chain, and the most that one remote
+   * chain's purchases may take from the pool in a day.
+   */
   public record Caps(BigInteger purchaseMax, BigInteger dailyMax) {}
 
   /** The price of a purchase, and the fee of its message. */
@@ -44,7 +50,10 @@ public record GasPoolReader(BridgeAddress contract) {
     return View.unsigned(contract, GAS_POOL.available(), 256);
   }
 
-  /** Reads the prices of the purchases whose outcome is unknown. */
+  /**
+   * Reads the amount that the pool holds back for refunds: the prices paid for purchases whose
+   * outcome is not known yet, and the refunds that it still owes.
+   */
   public View<BigInteger> held() {
     return View.unsigned(contract, GAS_POOL.held(), 256);
   }
@@ -74,12 +83,18 @@ public record GasPoolReader(BridgeAddress contract) {
         fields -> new Cost(fields.unsigned(0, 256), fields.unsigned(1, 256)));
   }
 
-  /** A pool of release 0.5.0 lacks this view. */
+  /**
+   * Reads the highest purchase price that the pool could still refund today, if all pending
+   * purchases failed too. A pool of release 0.5.0 lacks this view.
+   */
   public View<BigInteger> refundRoom(BigInteger destination) {
     return View.unsigned(contract, GAS_POOL.refundRoom(destination), 256);
   }
 
-  /** A pool of release 0.5.0 lacks this view, and always gives {@link #defaultArrivalGas}. */
+  /**
+   * Reads the gas that a purchase gets for its execution on the destination. A pool of release
+   * 0.5.0 lacks this view, and always uses {@link #defaultArrivalGas}.
+   */
   public View<Long> arrivalGas(BigInteger destination) {
     return View.number(contract, GAS_POOL.arrivalGas(destination));
   }

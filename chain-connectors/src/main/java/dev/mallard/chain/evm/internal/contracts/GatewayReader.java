@@ -40,7 +40,7 @@ public record GatewayReader(BridgeAddress contract) {
           log -> new Dispatched(log.topic(2).unsigned(0, 64), log.topic(3).number(0)));
 
   /**
-   * An application refused a message.
+   * The event that the receiving application has refused a message.
    *
    * @param gateway the gateway that sent the message
    * @param reason the application's revert data
@@ -54,7 +54,10 @@ public record GatewayReader(BridgeAddress contract) {
       Bytes envelope,
       Bytes reason) {}
 
-  /** A message waits for its fee. Its sender may name any destination. */
+  /**
+   * The event that a message was sent without its fee, and waits in the gateway until the fee is
+   * paid. The sender may have named any destination chain, so that value is not validated.
+   */
   public record Due(Hash32 sendId, BigInteger destination, BigInteger gas, Bytes envelope) {}
 
   /** A message was given to the Outbox, as the entry with this index. */
@@ -82,7 +85,10 @@ public record GatewayReader(BridgeAddress contract) {
     return View.bool(contract, GATEWAY.isUnpaid(sendId.toBytes()));
   }
 
-  /** Reads the linked gateway of a remote chain; zero if there is none. */
+  /**
+   * Reads the address of the gateway on a remote chain to which this gateway is connected; zero if
+   * there is none.
+   */
   public View<BridgeAddress> links(BigInteger remote) {
     return View.address(contract, GATEWAY.links(remote));
   }

@@ -24,8 +24,9 @@ import org.web3j.abi.datatypes.generated.Uint64;
 import org.web3j.crypto.Hash;
 
 /**
- * The views and events of an Inbox. Times are in seconds. A forged entry can give an epoch, an
- * expiry or an answered message's index any 64 bits.
+ * The views and events of an Inbox. Times are in seconds. Some values come from the remote chain,
+ * and a forged entry can set them to any 64 bits: an epoch, a validator set's expiry, and the index
+ * of the message that an {@link Answer} refers to.
  */
 public record InboxReader(BridgeAddress contract) implements GuardedReader {
 
@@ -44,25 +45,30 @@ public record InboxReader(BridgeAddress contract) implements GuardedReader {
   public static final EventType<Answer> ANSWER_RECEIVED =
       new EventType<>(Inbox.ANSWERRECEIVED_EVENT, InboxReader::answer);
 
-  /** Gives the recipient's revert data. */
+  /** The event that an entry's execution failed. It decodes to the recipient's revert data. */
   public static final EventType<Bytes> ENTRY_FAILED =
       new EventType<>(Inbox.ENTRYFAILED_EVENT, log -> Bytes.wrap(log.data().dynamicBytes(0)));
 
-  /** Gives the stream's entry count at one step of a rewind. */
+  /**
+   * The event of one step of a rewind, which sets the Inbox back to undo forged entries. It decodes
+   * to the stream's entry count after that step.
+   */
   public static final EventType<Long> UNWOUND =
       new EventType<>(Inbox.UNWOUND_EVENT, log -> log.data().number(0));
 
   /**
-   * The state of a stream's rewind.
+   * The state of a stream's rewind, which sets the Inbox back to its last genuine delivery after a
+   * forgery.
    *
    * @param count the entry to which the stream is or was last rewound
-   * @param replacements how often the validator set was replaced, including an unfinished rewind
+   * @param replacements how often the source's validator set was replaced, including an unfinished
+   *     rewind
    */
   public record Recovery(
       boolean isUnwinding, long count, long sequence, long voidUntil, long replacements) {}
 
   /**
-   * The entries {@code firstIndex..count} were accepted.
+   * The event that the Inbox has accepted the entries {@code firstIndex..count}.
    *
    * @param outcomes one outcome code for each entry
    */
@@ -75,7 +81,8 @@ public record InboxReader(BridgeAddress contract) implements GuardedReader {
       Bytes outcomes) {}
 
   /**
-   * A sender was told the outcome of its message.
+   * The event that the Inbox has called the contract that sent a message, to report the message's
+   * outcome.
    *
    * @param index the index of that message
    * @param handled whether the sender accepted the call
@@ -84,7 +91,8 @@ public record InboxReader(BridgeAddress contract) implements GuardedReader {
   public record Answer(long index, int outcome, Bytes answer, boolean handled, long entry) {}
 
   /**
-   * One place in a validator set. The key is zero beyond the set's end.
+   * The validator at one index of a validator set. The key is zero if the index is beyond the set's
+   * end.
    *
    * @param total the stake of the whole set
    */
@@ -155,7 +163,9 @@ public record InboxReader(BridgeAddress contract) implements GuardedReader {
     return View.unsigned(contract, INBOX.tableEnd(source), 64);
   }
 
-  /** Reads for how long the Inbox trusts a set of this source at most. */
+  /**
+   * Reads the longest time for which the Inbox trusts a validator set of the given source chain.
+   */
   public View<BigInteger> tableSecondsMax(BigInteger source) {
     return View.unsigned(contract, INBOX.tableSecondsMax(source), 256);
   }
@@ -171,7 +181,10 @@ public record InboxReader(BridgeAddress contract) implements GuardedReader {
     return View.unsigned(contract, INBOX.kept(key.toBytes()), 256);
   }
 
-  /** Reads whether a rewind has undone the entry with this hash. */
+  /**
+   * Reads whether the entry with this hash was accepted, and then undone by a rewind of the Inbox
+   * after a forgery.
+   */
   public View<Boolean> isVoid(BigInteger source, Hash32 entry) {
     return View.bool(contract, INBOX.isVoid(source, entry.toBytes()));
   }

@@ -37,28 +37,38 @@ public record OutboxReader(BridgeAddress contract) implements GuardedReader {
               new ClaimOpened(
                   log.topic(1).unsigned(0, 64), log.topic(2).hash(0), log.data().hash(0)));
 
-  /** Gives the hash of the entry that caused the cancelled payout. */
+  /**
+   * The event that a payout was cancelled, but the report to its source chain is still to be sent.
+   * It decodes to the hash of the entry that caused the payout.
+   */
   public static final EventType<Hash32> CANCELLATION_DEFERRED =
       new EventType<>(Outbox.CANCELLATIONDEFERRED_EVENT, log -> log.topic(2).hash(0));
 
-  /** A stream's new price. */
+  /** The event that the price of messages to a destination was set. */
   public record PriceSet(BigInteger weiPerGas, long messageGas) {}
 
   /**
-   * A new claim.
+   * The event that opens a claim: the right to a refund, on proof that this chain really sent the
+   * transfer.
    *
-   * @param cause the hash of the incoming entry that caused it
-   * @param subject the hash or refund ID of the outgoing entry that settles it
+   * @param cause the hash of the incoming entry that gave rise to the claim
+   * @param subject the hash or refund ID of the outgoing entry that the claimant must prove
    */
   public record ClaimOpened(BigInteger chain, Hash32 cause, Hash32 subject) {}
 
   /** The limits of a stream's bundles, which can change until they are fixed. */
   public record Limits(BundleLimits bundles, boolean isFixed) {}
 
-  /** The centre of the allowed prices; all values are zero before the first price. */
+  /**
+   * The time of the last change of the message price, and the centre of the range within which the
+   * administrator may set that price. All values are zero before the first price.
+   */
   public record PriceCentre(BigInteger setAt, BigInteger weiPerGas, long messageGas) {}
 
-  /** The announced replacement of a validator set; the times are zero without one. */
+  /**
+   * When the administrator announced a replacement of a remote chain's validator set, and from when
+   * it may be made. The times are zero if none is announced.
+   */
   public record Replacement(BigInteger announcedAt, BigInteger readyAt) {}
 
   /** Returns whether an Outbox's code, given in hex, has the view {@link #version}. */
@@ -126,7 +136,10 @@ public record OutboxReader(BridgeAddress contract) implements GuardedReader {
     return new View<>(contract, OUTBOX.limits(destination), OutboxReader::limitsIn);
   }
 
-  /** Reads a message's fee. The call reverts while the backlog is full. */
+  /**
+   * Reads a message's fee. The call reverts while too many of the sent messages are not yet known
+   * to be executed.
+   */
   public View<BigInteger> quote(
       BigInteger destination, long gasLimit, long flags, long payloadBytes) {
     return View.unsigned(
@@ -149,12 +162,18 @@ public record OutboxReader(BridgeAddress contract) implements GuardedReader {
     return View.unsigned(contract, OUTBOX.feesEarned(remote, epoch), 256);
   }
 
-  /** Reads how much of its share of {@link #feesEarned} a key has claimed. */
+  /**
+   * Reads how much of its share of {@link #feesEarned} the validator with the given bridge key has
+   * withdrawn.
+   */
   public View<BigInteger> feesPaid(BigInteger remote, BigInteger epoch, BridgeAddress key) {
     return View.unsigned(contract, OUTBOX.feesPaid(remote, epoch, key.toHex()), 256);
   }
 
-  /** Reads the unclaimed fees for a key's deliveries. */
+  /**
+   * Reads the fees that the validator with the given bridge key has earned by submitting
+   * deliveries, and has not withdrawn yet.
+   */
   public View<BigInteger> deliveryFees(BigInteger remote, BigInteger epoch, BridgeAddress key) {
     return View.unsigned(contract, OUTBOX.deliveryFees(remote, epoch, key.toHex()), 256);
   }
@@ -191,12 +210,18 @@ public record OutboxReader(BridgeAddress contract) implements GuardedReader {
     return View.number(contract, OUTBOX.BYTE_GAS());
   }
 
-  /** Reads the backlog, in gas, above which fees have a surcharge. */
+  /**
+   * Reads the backlog above which message fees have a surcharge. The backlog is the gas of the sent
+   * messages that are not yet known to be executed.
+   */
   public View<BigInteger> calmGas() {
     return View.unsigned(contract, OUTBOX.CALM_GAS(), 256);
   }
 
-  /** Reads when all connected chains had confirmed an epoch; zero until then. */
+  /**
+   * Reads when the last of the connected chains confirmed this chain's validator set of the given
+   * epoch; zero until all have.
+   */
   public View<BigInteger> confirmedAt(BigInteger epoch) {
     return View.unsigned(contract, OUTBOX.confirmedAt(epoch), 256);
   }
@@ -222,12 +247,18 @@ public record OutboxReader(BridgeAddress contract) implements GuardedReader {
     return View.unsigned(contract, OUTBOX.noticeSeconds(), 64);
   }
 
-  /** Reads how long after its notice a replacement remains possible. */
+  /**
+   * Reads for how long an announced replacement of a remote validator set remains possible after
+   * its notice period has ended.
+   */
   public View<BigInteger> replacementSeconds() {
     return View.unsigned(contract, OUTBOX.REPLACEMENT_SECONDS(), 64);
   }
 
-  /** Reads the subject of an open claim; zero if there is none. */
+  /**
+   * Reads what a claimant must prove to get the refund of an open claim, which is the {@code
+   * subject} of {@link ClaimOpened}; zero if no such claim is open.
+   */
   public View<Hash32> claims(BigInteger remote, Hash32 cause) {
     return View.hash(contract, OUTBOX.claims(remote, cause.toBytes()));
   }

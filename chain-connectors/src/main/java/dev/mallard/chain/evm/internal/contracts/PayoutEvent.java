@@ -27,12 +27,18 @@ import org.web3j.protocol.core.methods.response.Log;
  */
 public sealed interface PayoutEvent {
 
-  /** The events' types. Those that both contracts emit have the same layout in both. */
+  /**
+   * The types of payout events. An event that both the TokenBridge and a token route emit has the
+   * same layout in both contracts.
+   */
   enum Kind {
-    /** The TokenBridge does not emit this event when it mints. */
+    /**
+     * A transfer was paid without a delay. The TokenBridge does not emit this event if it mints the
+     * tokens.
+     */
     PAID(TokenRoute.TRANSFERRELEASED_EVENT),
     REFUNDED(TokenRoute.TRANSFERREFUNDED_EVENT),
-    /** The TokenBridge emits this event for a delayed refund too. */
+    /** A payout began to wait. The TokenBridge emits this event for a delayed refund too. */
     DELAYED(TokenRoute.TRANSFERDELAYED_EVENT),
     RELEASED(TokenRoute.DELAYEDRELEASED_EVENT),
     CANCELLED(TokenRoute.DELAYEDCANCELLED_EVENT),
@@ -73,10 +79,10 @@ public sealed interface PayoutEvent {
       implements PayoutEvent {}
 
   /**
-   * A payout began to wait.
+   * A payout was delayed, and waits to be released.
    *
-   * @param isRefund for the TokenBridge, only {@link #decode(LogRecord, List)} and {@link
-   *     #delaysIn} can find a refund
+   * @param isRefund whether the payout is a refund. The TokenBridge's event does not say so, so for
+   *     that contract only {@link #decode(LogRecord, List)} and {@link #delaysIn} can set it
    * @param readyAt the release time at that moment, in seconds
    */
   record Delayed(
@@ -111,7 +117,10 @@ public sealed interface PayoutEvent {
     }
   }
 
-  /** A route's verifier has confirmed a waiting payout. */
+  /**
+   * A token route's verifier account has confirmed that the source really sent a waiting payout's
+   * transfer.
+   */
   record Confirmed(long id) implements PayoutEvent {}
 
   /** A waiting payout was released, or else cancelled. */
@@ -124,7 +133,9 @@ public sealed interface PayoutEvent {
     }
   }
 
-  /** All of a route's waiting payouts that one chain has caused became void. */
+  /**
+   * All waiting payouts of a token route that one remote chain has caused were cancelled at once.
+   */
   record AllCancelled(long remote) implements PayoutEvent {}
 
   /** Decodes a log, which must be of a {@link Kind}. */
@@ -157,11 +168,12 @@ public sealed interface PayoutEvent {
   }
 
   /**
-   * Decodes a log of the TokenBridge, and tells a delayed refund from a delayed arrival.
+   * Decodes a log of the TokenBridge, and finds out whether a delayed payout is a refund or the
+   * payment of an incoming transfer.
    *
    * <p>The payout is a refund if the Inbox's {@code AnswerReceived} for the same transfer comes
-   * directly after it, or if its transaction has no further log, as in a claim. The Inbox logs
-   * every delivery or retry after its payouts.
+   * directly after it. It is also a refund if its transaction has no further log, as when a user
+   * claims a refund, because the Inbox logs every delivery or retry after its payouts.
    *
    * @param next the Inbox's and the TokenBridge's logs that follow
    */
@@ -197,8 +209,8 @@ public sealed interface PayoutEvent {
 
   /**
    * Returns the payouts that the TokenBridge has delayed in one transaction, given the logs of its
-   * receipt. Each log's position stands in for its index, because Lotus has given two logs of one
-   * receipt the same index.
+   * receipt. Each log's position stands in for its index, because the Filecoin client Lotus has
+   * given two logs of one receipt the same index.
    */
   static List<Delayed> delaysIn(List<Log> receipt, BridgeAddress bridge, BridgeAddress inbox)
       throws IOException {

@@ -41,8 +41,10 @@ public record PayoutReader(RsmId chain, BridgeAddress contract, boolean isRoute)
   }
 
   /**
-   * Reads a payout without its index, cause and delivery. The result is empty once the payout is
-   * released or cancelled. A route omits void payouts too, unless release 0.5.0 has deployed it.
+   * Reads a waiting payout, without the fields {@code index}, {@code cause} and {@code delivery}.
+   * The result is empty once the payout is released or cancelled. For a token route it is also
+   * empty if the payout has become void and can never be paid, unless release 0.5.0 has deployed
+   * the route.
    */
   public View<Optional<Payout>> waiting(long id) {
     return new View<>(contract, BRIDGE.delayed(unsigned(id)), result -> payout(id, result));
@@ -74,7 +76,10 @@ public record PayoutReader(RsmId chain, BridgeAddress contract, boolean isRoute)
         : Payout.readyAtOf(seconds);
   }
 
-  /** Decodes a release time. Version 1 does not bound the wait, so it may exceed a long. */
+  /**
+   * Decodes a payout's release time in seconds, capped at {@code Long.MAX_VALUE}. Contracts of
+   * version 1 do not bound the delay, so the stored time may exceed a {@code long}.
+   */
   static long seconds(AbiReader words, int word) throws EndpointFaultException {
     return words.unsigned(word, 256).min(BigInteger.valueOf(Long.MAX_VALUE)).longValue();
   }
@@ -102,8 +107,9 @@ public record PayoutReader(RsmId chain, BridgeAddress contract, boolean isRoute)
   }
 
   /**
-   * Reads the time, in seconds, from which any account may cancel a refused payout; zero until a
-   * refusal is recorded. Only a route that is newer than release 0.5.0 has this view.
+   * Reads the time, in seconds, from which any account may cancel a payout whose payment has
+   * failed; zero until such a failure is recorded. Only a token route that is newer than release
+   * 0.5.0 has this view.
    */
   public View<BigInteger> cancellableAt(long id) {
     return View.unsigned(contract, ROUTE.cancellableAt(unsigned(id)), 256);

@@ -17,7 +17,7 @@ import org.web3j.protocol.core.methods.response.Log;
  * @param acc the accumulator after the entry, as the event reports it; not yet verified
  */
 public record SentLog(LogRecord log, OutboxEntry entry, Hash32 acc) {
-  /** Decodes a log for a command. */
+  /** Decodes a {@code Sent} log in web3j's form, as commands read it. */
   public static SentLog decode(Log log) throws IOException {
     LogRecord record = LogRecord.of(log);
     if (record.topics().indexOf(BridgeAbi.SENT) != 0) {

@@ -5,17 +5,27 @@ import static dev.mallard.chain.evm.internal.abi.BridgeAbi.ADAPTER;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 
-/** The views of a stake adapter, which gives each of a chain's validators an account. */
+/**
+ * The views of a stake adapter, a contract through which the StakeRegistry reads the weights of a
+ * chain's own validators. The adapter gives each validator an account contract, which acts for the
+ * validator in the registry.
+ */
 public record StakeAdapterReader(BridgeAddress contract) {
 
-  /** The owner that a validator has authorized, and the authorization's date in seconds. */
+  /**
+   * The owner that a validator has authorized to control its account contract, and when the
+   * validator signed that authorization, in Unix seconds.
+   */
   public record Authorized(BridgeAddress owner, BigInteger issuedAt) {}
 
   public View<BridgeAddress> registry() {
     return View.address(contract, ADAPTER.registry());
   }
 
-  /** Only the QBFT contract adapter has this view. */
+  /**
+   * Reads the contract in which a QBFT chain keeps its validator list. Only the adapter {@code
+   * QbftContractStake} has this view.
+   */
   public View<BridgeAddress> validatorContract() {
     return View.address(contract, ADAPTER.validatorContract());
   }

@@ -30,7 +30,8 @@ public record StakeRegistryReader(BridgeAddress contract) {
       BridgeAddress.fromHex("0xffffffffffffffffffffffffffffffffffffffff");
 
   /**
-   * A key's place in the list of candidates, and its bond.
+   * A bridge key's element in the registry's linked list of candidates for future validator sets,
+   * with the key's stake.
    *
    * @param next the following candidate; zero if the key is not listed
    */
@@ -42,11 +43,12 @@ public record StakeRegistryReader(BridgeAddress contract) {
   }
 
   /**
-   * The state of a key's node.
+   * The registry's record of the bridge node that uses a key.
    *
-   * @param awakeAt the time of its last heartbeat
-   * @param bondedAt the time at which its stake last increased
-   * @param inheritedIn the epoch in which it has the stake {@code inherited} from a key rotation
+   * @param awakeAt the time of the node's last heartbeat
+   * @param bondedAt the time at which the key's stake last increased
+   * @param inheritedIn after a key rotation, the epoch in whose validator set the previous key had
+   *     the stake {@code inherited}
    */
   public record Node(long awakeAt, long bondedAt, long inheritedIn, BigInteger inherited) {}
 
@@ -57,7 +59,10 @@ public record StakeRegistryReader(BridgeAddress contract) {
     return View.address(contract, REGISTRY.outbox());
   }
 
-  /** Reads the contract that reports stake; zero if validators post bonds. */
+  /**
+   * Reads the contract from which the registry gets the validators' stake; zero if validators bond
+   * their stake in the registry itself.
+   */
   public View<BridgeAddress> stakeModule() {
     return View.address(contract, REGISTRY.stakeModule());
   }
@@ -76,7 +81,10 @@ public record StakeRegistryReader(BridgeAddress contract) {
     return new View<>(contract, REGISTRY.table(epoch), StakeRegistryReader::validatorSet);
   }
 
-  /** Like {@link #table}, for a validated set with the validators' network addresses. */
+  /**
+   * Like {@link #table}, but also checks that the validator set is well-formed, and includes the
+   * validators' network addresses.
+   */
   public View<Registry> registry(RsmId chain, Epoch epoch) {
     return new View<>(
         contract,
@@ -122,12 +130,18 @@ public record StakeRegistryReader(BridgeAddress contract) {
     return View.address(contract, REGISTRY.ownerOf(key.toHex()));
   }
 
-  /** Reads the key that an operator of a staking module backs. */
+  /**
+   * Reads the bridge key that is registered for an operator, the account that holds a validator's
+   * stake in the chain's staking module.
+   */
   public View<BridgeAddress> keyOf(BridgeAddress operator) {
     return View.address(contract, REGISTRY.keyOf(operator.toHex()));
   }
 
-  /** A registry of version 1 lacks this view. */
+  /**
+   * Reads whether the stake behind a bridge key was slashed. A registry of version 1 lacks this
+   * view.
+   */
   public View<Boolean> isSlashed(BridgeAddress key) {
     return View.bool(contract, REGISTRY.isSlashed(key.toHex()));
   }
@@ -145,7 +159,7 @@ public record StakeRegistryReader(BridgeAddress contract) {
     return View.unsigned(contract, REGISTRY.bondFreeAt(key.toHex()), 256);
   }
 
-  /** Reads the first epoch without a key that has left. */
+  /** Reads the first epoch whose validator set excludes a key that has left. */
   public View<BigInteger> leftFrom(BridgeAddress key) {
     return View.unsigned(contract, REGISTRY.leftFrom(key.toHex()), 64);
   }
@@ -208,12 +222,12 @@ public record StakeRegistryReader(BridgeAddress contract) {
     return View.unsigned(contract, REGISTRY.GROWTH_PARTS(), 256);
   }
 
-  /** Reads for how long a heartbeat counts. */
+  /** Reads for how long the registry counts a node as running after its heartbeat. */
   public View<BigInteger> awakeSeconds() {
     return View.unsigned(contract, REGISTRY.AWAKE_SECONDS(), 256);
   }
 
-  /** Reads after how long without a heartbeat a validator stops counting. */
+  /** Reads how long a validator stays in the validator set without sending a heartbeat. */
   public View<BigInteger> silentSeconds() {
     return View.unsigned(contract, REGISTRY.SILENT_SECONDS(), 256);
   }
@@ -227,12 +241,18 @@ public record StakeRegistryReader(BridgeAddress contract) {
     return View.unsigned(contract, REGISTRY.closedUntil(), 64);
   }
 
-  /** Reads for how long registration stays closed. */
+  /**
+   * Reads for how long the registration of validators stays closed after the administrator has
+   * closed it.
+   */
   public View<BigInteger> closedSeconds() {
     return View.unsigned(contract, REGISTRY.CLOSED_SECONDS(), 256);
   }
 
-  /** Reads for how many candidates one transaction asks the staking module. */
+  /**
+   * Reads the maximum number of validators whose stake the registry queries from the staking module
+   * in one transaction.
+   */
   public View<Long> questionsMax() {
     return View.number(contract, REGISTRY.QUESTIONS_MAX());
   }

@@ -31,12 +31,18 @@ public record StakingReader(BridgeAddress contract) {
    */
   public record CosmosValidator(String operator, BigInteger tokens) {}
 
-  /** Reads a result that is exactly one number; any other result is empty. */
+  /**
+   * Returns a call of the named function. Its result is empty unless the function returns exactly
+   * one number.
+   */
   public View<Optional<BigInteger>> number(String function, Type<?>... arguments) {
     return view(function, View::onlyNumber, arguments);
   }
 
-  /** Reads a result that is exactly one number of seconds, of at most 68 years. */
+  /**
+   * Returns a call of the named function. Its result is empty unless the function returns exactly
+   * one number of seconds, of at most 68 years.
+   */
   public View<Optional<Duration>> duration(String function) {
     return view(
         function,
@@ -55,7 +61,7 @@ public record StakingReader(BridgeAddress contract) {
     return view("getValidators", result -> each(result.array(0), one -> one.address(0)));
   }
 
-  /** Reads the ids of an epoch's validators from Sonic's SFC. */
+  /** Reads the ids of an epoch's validators from the SFC, Sonic's staking contract. */
   public View<List<BigInteger>> sonicValidatorIds(BigInteger epoch) {
     return view(
         "getEpochValidatorIDs",
@@ -63,7 +69,9 @@ public record StakingReader(BridgeAddress contract) {
         new Uint256(epoch));
   }
 
-  /** Reads the account of a validator's self-stake from Sonic's SFC. */
+  /**
+   * Reads from the SFC, Sonic's staking contract, the account that holds a validator's own stake.
+   */
   public View<BridgeAddress> sonicValidator(BigInteger id) {
     return view("getValidator", fields -> fields.address(2), new Uint256(id));
   }

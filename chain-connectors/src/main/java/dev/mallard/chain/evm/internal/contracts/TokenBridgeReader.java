@@ -14,7 +14,10 @@ import java.util.Optional;
 /** The views and events of a TokenBridge. {@link PayoutReader} reads its waiting payouts. */
 public record TokenBridgeReader(BridgeAddress contract) implements GuardedReader {
 
-  /** Gives a token of this chain that was registered for deposits. */
+  /**
+   * The event that a token of this chain was registered, so that it can be sent to other chains. It
+   * decodes to the token's address.
+   */
   public static final EventType<BridgeAddress> HOME_REGISTERED =
       new EventType<>(TokenBridge.HOMEREGISTERED_EVENT, log -> log.topic(1).address(0));
 
@@ -26,7 +29,10 @@ public record TokenBridgeReader(BridgeAddress contract) implements GuardedReader
                   origin(log.topic(1).number(0, 64), log.topic(2).address(0)),
                   log.data().address(0)));
 
-  /** A route's event has the same signature. */
+  /**
+   * The event that a transfer was sent. It also decodes a token route's event, which has the same
+   * signature.
+   */
   public static final EventType<TransferSent> TRANSFER_SENT =
       new EventType<>(
           TokenBridge.TRANSFERSENT_EVENT,
@@ -37,12 +43,15 @@ public record TokenBridgeReader(BridgeAddress contract) implements GuardedReader
                   log.data().address(1),
                   log.data().unsigned(2, 256)));
 
-  /** Like {@link #TRANSFER_SENT}, for a caller that needs only the message. */
+  /**
+   * Like {@link #TRANSFER_SENT}, but decodes only the destination, the entry index and the sender.
+   */
   public static final EventType<Departure> TRANSFER_DEPARTED =
       Departure.of(TokenBridge.TRANSFERSENT_EVENT);
 
   /**
-   * A wrapped token was created at the address {@code token}. Its home is as in {@link #homeOf}.
+   * The event that a wrapped token was created at the address {@code token}. {@code home} is the
+   * original token, and is empty if its chain id is invalid, as in {@link #homeOf}.
    */
   public record Wrapped(Optional<TokenId> home, BridgeAddress token) {}
 

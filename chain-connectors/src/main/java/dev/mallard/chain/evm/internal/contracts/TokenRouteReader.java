@@ -14,7 +14,8 @@ import java.util.List;
 import org.web3j.abi.datatypes.Event;
 
 /**
- * The views and events of a token route's contract. {@link PayoutReader} reads its waiting payouts.
+ * The views and events of a token route, a contract with which an issuer moves its own token
+ * between chains without the TokenBridge. {@link PayoutReader} reads its waiting payouts.
  */
 public record TokenRouteReader(BridgeAddress contract) {
 
@@ -28,34 +29,53 @@ public record TokenRouteReader(BridgeAddress contract) {
                   log.topic(3).hash(0),
                   log.data().number(0, 64)));
 
-  /** Gives the amount that was paid into a reserve. */
+  /**
+   * The event that funds were added to the route's reserve, the native tokens from which it makes
+   * payouts. It decodes to the amount.
+   */
   public static final EventType<BigInteger> RESERVE_FUNDED = amount(TokenRoute.RESERVEFUNDED_EVENT);
 
-  /** Gives the amount that was taken over from a predecessor. */
+  /**
+   * The event that this contract took over the funds of the route contract that it replaces. It
+   * decodes to the amount.
+   */
   public static final EventType<BigInteger> INHERITED = amount(TokenRoute.INHERITED_EVENT);
 
-  /** Gives the amount that was handed to a successor. */
+  /**
+   * The event that this contract handed its funds to the route contract that replaces it. It
+   * decodes to the amount.
+   */
   public static final EventType<BigInteger> HANDED_OVER = amount(TokenRoute.HANDEDOVER_EVENT);
 
   /**
-   * An incoming transfer was rejected.
+   * The event that the route has permanently refused to pay an incoming transfer, which lets the
+   * source refund it.
    *
    * @param transfer the key of the transfer's record
    * @param message the index of the entry that reports the rejection
    */
   public record Rejected(long source, long index, Hash32 transfer, long message) {}
 
-  /** The link with a remote chain's contract; {@code peer} is zero if there is none. */
+  /**
+   * The route's connection to its counterpart on one remote chain. {@code peer} is that contract's
+   * address, or zero if there is no connection.
+   */
   public record Link(
       BridgeAddress peer, int decimals, boolean isLocking, boolean isPaused, long arrivalGas) {}
 
   /** A rate limit, whose capacity is zero if none is set. */
   public record Limit(BigInteger capacity, BigInteger perSecond, Bucket used, Bucket queued) {}
 
-  /** The level that a limit's bucket had at the time {@code since}, in seconds. */
+  /**
+   * One of a rate limit's counters, which payouts raise and time drains. It had the value {@code
+   * level} at the time {@code since}, in seconds.
+   */
   public record Bucket(BigInteger level, BigInteger since) {}
 
-  /** A transfer's record: the number of its state, and the id of its waiting payout. */
+  /**
+   * The route's record of one transfer: its state, as the ordinal of the contract's enum, and the
+   * id of its waiting payout, or zero if none waits.
+   */
   public record Progress(int state, long payout) {}
 
   public View<BridgeAddress> issuer() {
@@ -70,22 +90,33 @@ public record TokenRouteReader(BridgeAddress contract) {
     return View.address(contract, ROUTE.verifier());
   }
 
-  /** A route of release 0.5.0 lacks this view. */
+  /**
+   * Reads the route contract that has replaced this one; zero if there is none. A route of release
+   * 0.5.0 lacks this view.
+   */
   public View<BridgeAddress> successor() {
     return View.address(contract, ROUTE.successor());
   }
 
-  /** A route of release 0.5.0 lacks this view. */
+  /**
+   * Reads whether this contract was deployed to replace another route contract, and has not yet
+   * been handed its token. A route of release 0.5.0 lacks this view.
+   */
   public View<Boolean> awaitsHandOver() {
     return View.bool(contract, ROUTE.awaitsHandOver());
   }
 
-  /** Reads the native tokens that a reserve has paid and not taken back. */
+  /**
+   * Reads the amount of the native token that the route has paid out on this chain, minus the
+   * amount that was sent back through it.
+   */
   public View<BigInteger> circulating() {
     return View.unsigned(contract, ROUTE.circulating(), 256);
   }
 
-  /** Reads the linked chains, without the ids that no chain can have. */
+  /**
+   * Reads the ids of the remote chains to which the route is connected. Invalid ids are left out.
+   */
   public View<List<RsmId>> linkedChains() {
     return new View<>(contract, ROUTE.linkedChains(), TokenRouteReader::chains);
   }
@@ -103,7 +134,10 @@ public record TokenRouteReader(BridgeAddress contract) {
                 fields.number(4, 24)));
   }
 
-  /** Reads the number of a link's stage. A route of release 0.5.0 lacks this view. */
+  /**
+   * Reads the state of the route's connection to a remote chain, such as closed or open, as the
+   * ordinal of the contract's enum {@code Stage}. A route of release 0.5.0 lacks this view.
+   */
   public View<Integer> stageOf(BigInteger remote) {
     return new View<>(contract, ROUTE.stageOf(remote), result -> (int) result.number(0, 8));
   }
@@ -125,7 +159,10 @@ public record TokenRouteReader(BridgeAddress contract) {
     return View.unsigned(contract, ROUTE.quote(destination), 256);
   }
 
-  /** Reads the fee of the message that reports a rejection. */
+  /**
+   * Reads the fee of the message that tells the source chain that the route has refused to pay a
+   * transfer.
+   */
   public View<BigInteger> quoteRejection(BigInteger source) {
     return View.unsigned(contract, ROUTE.quoteRejection(source), 256);
   }

@@ -19,8 +19,9 @@ import org.web3j.abi.datatypes.Type;
 import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
- * A call of a contract's view, with the decoder of its result. The caller sends it, and so is the
- * one to see a revert. The decoder throws for a malformed result.
+ * A call of a contract's view function, with the decoder of its result. This record does not choose
+ * an endpoint or a block: the caller sends the call, and handles a revert. The decoder throws for a
+ * malformed result.
  *
  * @param data the call data in hex
  */

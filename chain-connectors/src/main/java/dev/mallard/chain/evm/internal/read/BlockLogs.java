@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One block's decoded logs about one remote chain.
+ * The decoded logs of one block that concern the streams to and from one remote chain.
  *
- * @param outbox the Outbox's state after the block, from an earlier response than the logs
- * @param sent the block's entries, whose accumulator has not been recomputed
- * @param deliveries all of the Inbox's events, which are unknown if it accepted no entries
+ * @param outbox the Outbox's state after the block. It comes from an earlier RPC response than the
+ *     logs, so that each can confirm the other
+ * @param sent the entries that the block has sent; their running hash has not been recomputed yet
+ * @param deliveries all of the Inbox's events in the block; empty if the Inbox accepted no entries
+ *     there, in which case its events were not requested
  * @param bytes an estimate of the memory that the logs take
  */
 record BlockLogs(

@@ -37,7 +37,10 @@ public final class FinalizedAnchor {
      * The block comes from the node's database, and has not been compared with any endpoint yet.
      */
     STORED,
-    /** The block was known before the follower was rebuilt, and endpoints may have pruned it. */
+    /**
+     * The block was known before the watchdog rebuilt the node's stalled chain follower. Endpoints
+     * may have pruned it since.
+     */
     OUTDATED
   }
 
@@ -73,8 +76,9 @@ public final class FinalizedAnchor {
   }
 
   /**
-   * Allows endpoints to lack the known block, as after a start. It still bounds the finalized head,
-   * and a suspected reorg stays in force.
+   * Records that the node's chain follower was rebuilt. Endpoints may then have pruned the newest
+   * known finalized block, as after a restart. Their finalized heads must still not be below that
+   * block, and a suspected reorg stays in force.
    */
   synchronized void onRebuilt() {
     if (block != null && fork == null && block.proof() != Proof.STORED) {
@@ -83,8 +87,9 @@ public final class FinalizedAnchor {
   }
 
   /**
-   * Records that the finalized block at a stream's cursor is not on the endpoints' chain. The node
-   * then stops acting on the heads that it reads, until a quorum of endpoints has that block again.
+   * Records that the finalized block up to which a stream was read is not on the endpoints' chain.
+   * The node then stops acting on the heads that it reads, until a quorum of endpoints has that
+   * block again.
    */
   public synchronized void onCursorReplaced(OutboxRead.FinalityBroken replaced) {
     block = new Block(replaced.expected(), Proof.SERVED);

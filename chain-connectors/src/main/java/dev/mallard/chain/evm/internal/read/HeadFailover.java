@@ -56,8 +56,8 @@ public final class HeadFailover {
   }
 
   /**
-   * Returns a collector that chooses among the endpoints' heads during one poll. It stops the poll
-   * at the first endpoint that does not appear stalled.
+   * Returns a callback for {@link RpcPool} that receives each endpoint's heads during one poll, and
+   * chooses among them. It stops the poll at the first endpoint that does not appear stalled.
    */
   RpcPool.Collector<HeadView, HeadView> collector() {
     List<Candidate> candidates = new ArrayList<>();
@@ -85,7 +85,10 @@ public final class HeadFailover {
     };
   }
 
-  /** Returns whether the last poll consulted a backup, because an endpoint appeared stalled. */
+  /**
+   * Returns whether the last poll also queried a backup endpoint, because the preferred endpoint
+   * appeared stalled.
+   */
   boolean isComparing() {
     return isComparing;
   }

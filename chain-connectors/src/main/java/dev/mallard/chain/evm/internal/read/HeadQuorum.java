@@ -25,11 +25,11 @@ final class HeadQuorum implements RpcPool.Collector<HeadView, HeadView> {
   private final List<HeadView> views = new ArrayList<>();
 
   /**
-   * Creates a collector for one poll.
+   * Creates an instance for one poll of the endpoints.
    *
    * @param previous the newest block that the previous poll chose. If no quorum agrees on an
-   *     unfinalized block, it is chosen again, provided that it is above the finalized head and
-   *     some endpoint still has it
+   *     unfinalized block, this block is chosen again, provided that it is above the finalized head
+   *     and some endpoint still has it
    */
   HeadQuorum(int quorum, Optional<BlockHead> previous) {
     this.previous = previous;

@@ -70,9 +70,10 @@ public final class HeadReader {
   }
 
   /**
-   * Requests only the latest block, and returns {@code before} if that is unchanged. Otherwise it
-   * reads and checks the heads as {@link #read()} does. It also does so whenever several endpoints
-   * must be compared, or a new block has been announced.
+   * Polls cheaply for an idle node: requests only the latest block, and returns {@code before} if
+   * that block is unchanged. Otherwise this method reads and checks the heads as {@link #read()}
+   * does. It also makes the full read if several endpoints must be compared, or a new-head
+   * notification has arrived.
    */
   public ChainHeads readWhileIdle(ChainHeads before) throws ChainUnavailableException {
     boolean isBackupDue = pool.endpoints().size() > 1 && failover.isOld(before.latest());
@@ -94,14 +95,18 @@ public final class HeadReader {
     return read(Optional.of(newest));
   }
 
-  /** Returns whether the last poll came from a caller that waits only for a new block. */
+  /**
+   * Returns whether the node is idle: the last poll used {@link #readWhileIdle} and only watched
+   * for a new block.
+   */
   boolean isIdle() {
     return isIdle;
   }
 
   private ChainHeads read(Optional<Newest> newest) throws ChainUnavailableException {
     HeadView.Known known = known();
-    // Only the first attempt uses the block, because it may be the reason for a retry.
+    // Only the first attempt reuses the latest block that was already fetched. A retry requests it
+    // again, because that response may be what made the attempt fail.
     AtomicReference<Optional<Newest>> unused = new AtomicReference<>(newest);
     try {
       Set<RpcEndpoint> confirming = new HashSet<>();
@@ -135,7 +140,10 @@ public final class HeadReader {
     return new HeadView.Known(anchor.block(), latest(), anchor.fork().isPresent());
   }
 
-  /** Makes the next poll check the heads as the first poll after a start does. */
+  /**
+   * Forgets the latest block that was seen, so that the next poll checks the heads as the first
+   * poll after a restart does.
+   */
   public void forget() {
     anchor.onRebuilt();
     latestHead = Optional.empty();
@@ -216,8 +224,10 @@ public final class HeadReader {
   }
 
   /**
-   * If finality has caught up, the new block may be final at once. Its state then gets its own
-   * request, so that {@link #needsSecondResponse} can rely on it.
+   * Returns whether the contracts' state must be requested separately from the heads. That is so if
+   * the chain lacks instant finality, but the last poll's latest block was already final, because
+   * the next block may then be final at once. {@link #needsSecondResponse} can rely on that block's
+   * state only if it comes from another response than the one that named the block.
    */
   private boolean isStateSeparate(HeadView.Known known) {
     return !profile.isFinalityInstant()
@@ -225,9 +235,10 @@ public final class HeadReader {
   }
 
   /**
-   * Only the tag {@code finalized} shows that a block is final, so one wrong response must not
-   * advance it ([OUT-5]). An advance by one block that changes no stream is exempt: the node signs
-   * and prunes nothing for it, and an idle node saves the call.
+   * Returns whether a new finalized head must be confirmed by a second request. Only the RPC tag
+   * {@code finalized} shows that a block is final, so one wrong response must not advance the
+   * finalized head ([OUT-5]). An advance by one block that changes no stream is exempt: the node
+   * signs and prunes nothing for that block, and an idle node saves the call.
    */
   private boolean needsSecondResponse(
       HeadView view, HeadView.Known known, Optional<HeadStateCache.Query> query) {
@@ -237,7 +248,8 @@ public final class HeadReader {
       return false;
     }
     BlockRef parent = RecentBlocks.parent(finalized);
-    // The state must not come from the request that named the block.
+    // The contracts' state counts only if it came from another request than the one that reported
+    // the block as finalized, so that one wrong response cannot supply both.
     Optional<List<RpcResponse>> state =
         query
             .filter(_ -> isStateSeparate(known))

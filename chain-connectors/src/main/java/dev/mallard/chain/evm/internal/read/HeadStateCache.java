@@ -80,7 +80,7 @@ public final class HeadStateCache {
     this.inbox = inbox;
   }
 
-  /** Forgets all responses, and the last notification. */
+  /** Forgets all cached responses, and the last new-head notification. */
   public synchronized void clear() {
     cache.clear();
     notifiedBlock = null;
@@ -122,7 +122,7 @@ public final class HeadStateCache {
   private Query query(List<RsmId> others, Hash32 block) {
     List<RpcCall> calls = new ArrayList<>();
     for (RsmId other : others) {
-      // The Inbox's view has the same call data as the Outbox's.
+      // Inbox.stream has the same call data as Outbox.stream, so one encoding serves both calls.
       String data =
           callData.computeIfAbsent(
               other, chain -> new OutboxReader(outbox).stream(BridgeAbi.id(chain)).data());
@@ -162,7 +162,10 @@ public final class HeadStateCache {
     cache.remove(block);
   }
 
-  /** Evicts the blocks after the given one, because their logs did not confirm their state. */
+  /**
+   * Evicts the cached state of all blocks after the given block. It is called when the logs of
+   * those blocks have failed to confirm that state.
+   */
   synchronized void evictAfter(BlockRef block) {
     cache.keySet().removeIf(cached -> cached.number() > block.number());
   }
@@ -187,8 +190,9 @@ public final class HeadStateCache {
   }
 
   /**
-   * Returns whether the Outbox gave the same responses at a block and at its parent, for all
-   * watched chains. Expired responses count too, so the result serves only for display.
+   * Returns whether a block appears to have sent no entries: the Outbox's cached state is the same
+   * at the block and at its parent, for all {@linkplain #watched watched} remote chains. Expired
+   * responses count too, so the result serves only for display.
    */
   public synchronized boolean showsNoEntriesIn(BlockHead block) {
     BlockRef parent = RecentBlocks.parent(block);
@@ -206,13 +210,19 @@ public final class HeadStateCache {
     return !watched.isEmpty();
   }
 
-  /** Returns the Inbox's and the Outbox's response at a block however old they are, or none. */
+  /**
+   * Returns the Inbox's and the Outbox's cached responses for a remote chain at a block, even if
+   * they have expired. Returns an empty list if none are cached.
+   */
   synchronized List<RpcResponse> evenIfExpired(RsmId other, BlockRef at) {
     @Nullable CacheEntry known = cache.getOrDefault(at, Map.of()).get(other);
     return known == null ? List.of() : known.responses();
   }
 
-  /** Returns a block's responses for all watched chains, in a query's order, if none is missing. */
+  /**
+   * Returns a block's cached responses for all {@linkplain #watched watched} remote chains, even
+   * expired ones, in the order of the calls in a {@link Query}. Returns empty if any is missing.
+   */
   synchronized Optional<List<RpcResponse>> allEvenIfExpired(BlockRef at) {
     List<RpcResponse> all = watched.stream().flatMap(it -> evenIfExpired(it, at).stream()).toList();
     return Optional.of(all).filter(_ -> !all.isEmpty() && all.size() == 2 * watched.size());

@@ -35,7 +35,10 @@ record HeadView(
   /** A block more than this many blocks behind the finalized head may have been pruned. */
   private static final int PRUNABLE_DEPTH = 1_024;
 
-  /** Requests for a second response, because a load balancer may pick a backend that lags. */
+  /**
+   * How many times {@link #requireStillFinal} requests the finalized head. It needs several
+   * attempts, because a load balancer may pick a backend that lags.
+   */
   private static final int FINALITY_ATTEMPTS = 3;
 
   /**
@@ -186,8 +189,9 @@ record HeadView(
   }
 
   /**
-   * Returns whether the endpoint's next finalized block names a block as its parent. A chain that
-   * has restarted from its exported state has no earlier header.
+   * Returns whether the endpoint's finalized block at the next height names {@code block} as its
+   * parent. This confirms a block whose own header the endpoint lacks, as on a chain that has
+   * restarted from its exported state and has no earlier headers.
    */
   private static boolean isParentOfNext(RpcEndpoint endpoint, BlockRef block, BlockHead finalized)
       throws EndpointFaultException {
@@ -210,7 +214,8 @@ record HeadView(
   }
 
   /**
-   * Requests the finalized head again, and fails unless it is the same or a later one on its chain.
+   * Requests the finalized head a second time, and fails unless the endpoint reports the same block
+   * as before, or a later block of the same chain.
    */
   void requireStillFinal() throws EndpointFaultException {
     for (int attempt = 0; attempt < FINALITY_ATTEMPTS; attempt++) {

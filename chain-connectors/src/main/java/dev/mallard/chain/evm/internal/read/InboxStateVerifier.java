@@ -44,7 +44,10 @@ public final class InboxStateVerifier {
 
   private static final int PAGES_MAX = 16;
 
-  /** The number of verified deliveries that are kept, because events are read later. */
+  /**
+   * How many verified deliveries of each source are remembered. The Inbox's events are read later,
+   * and {@link #requireDeliveries} uses these deliveries to detect missing logs.
+   */
   private static final int DELIVERIES_MAX = 64;
 
   private final BridgeAddress inbox;
@@ -127,7 +130,11 @@ public final class InboxStateVerifier {
     return now.state();
   }
 
-  /** Stops relying on states before a block, which shows a new rewind ([EPOCH-9]). */
+  /**
+   * Records that the state at the given block shows a new rewind: the Inbox was set back to undo
+   * forged entries ([EPOCH-9]). States that were verified before that block are then not used for
+   * comparison.
+   */
   void onRewound(RsmId source, BlockRef at) {
     rewoundAt.put(source, at.number());
   }
@@ -139,7 +146,10 @@ public final class InboxStateVerifier {
         : last;
   }
 
-  /** Appends a delivery, and drops those that contradict it: they came from a wrong response. */
+  /**
+   * Returns the list of verified deliveries with a new delivery appended. Older deliveries that
+   * contradict the new one are dropped, because they came from a wrong response.
+   */
   private static List<Delivered> with(List<Delivered> older, Delivered next) {
     return Stream.concat(
             older.stream()
@@ -152,9 +162,10 @@ public final class InboxStateVerifier {
   }
 
   /**
-   * Verifies an Inbox state against the log of the delivery that produced it. Unless that delivery
-   * is newer than the last verified state, a rewind may have undone it. The state is then read
-   * again, as it is if no log is found or the epoch, which no log shows, has changed.
+   * Verifies an Inbox state against the log of the delivery that produced it. The state is also
+   * read a second time in three cases. The first is a delivery that is not newer than the last
+   * verified state, because a rewind of the Inbox after a forgery may have undone it. The others
+   * are that no log is found, and that the epoch has changed, which no log shows.
    */
   private Verified verify(
       RpcEndpoint endpoint, RsmId source, InboxState state, RpcPool.Reading<InboxState> readState)

@@ -100,7 +100,10 @@ public final class InboxStreams {
     return response.state();
   }
 
-  /** Reads the state without the cache, and requires two responses to agree ([OUT-5]). */
+  /**
+   * Reads the Inbox's state without the cache, and requires at least two responses to agree
+   * ([OUT-5]).
+   */
   public InboxState confirmedState(StreamId stream, BlockRef at) throws ChainUnavailableException {
     RpcCall call = stateCall(stream.source(), at);
     return pool.confirmedConstant(
@@ -229,7 +232,8 @@ public final class InboxStreams {
         "events of the Inbox in blocks " + from + ".." + to,
         endpoint -> {
           LogReader.Query query = (first, last) -> logs(endpoint, other, first, last);
-          // The follower confirms an empty result with its next query.
+          // An empty result is not confirmed here. The chain follower confirms it, by covering
+          // these blocks again in its next query.
           List<InboxEvent> events =
               endpoint.logs().needsSplit(from, to) && !hasLogs(endpoint, other, from, to)
                   ? List.of()
@@ -240,8 +244,10 @@ public final class InboxStreams {
   }
 
   /**
-   * Returns whether the blocks have logs of a stream, with one call for each part of the range,
-   * where reading them takes three. The filter covers all contracts, and therefore all streams.
+   * Returns whether blocks {@code from..to} have any log about the streams with one remote chain.
+   * This takes one call for each part of the range, whereas reading the logs takes three. The
+   * single filter covers the Inbox, the TokenBridge and the routes together, so it cannot select a
+   * chain, and the logs are filtered here.
    */
   private boolean hasLogs(RpcEndpoint endpoint, Hash32 other, long from, long to)
       throws EndpointFaultException {
@@ -308,7 +314,9 @@ public final class InboxStreams {
   List<InboxEvent> decode(List<LogRecord> logs, Map<BlockRef, BlockHead> heads)
       throws EndpointFaultException {
     List<InboxEvent> events = new ArrayList<>(logs.size());
-    // A TokenBridge's event must decode alike on all nodes, whichever routes they list.
+    // Decoding a TokenBridge event depends on the logs that follow it. Token routes' logs are left
+    // out of those, so that the result is the same on all nodes, whichever routes they are
+    // configured with.
     List<LogRecord> core = logs.stream().filter(log -> !payouts.isFromRoute(log)).toList();
     int next = 0;
     for (LogRecord log : logs) {

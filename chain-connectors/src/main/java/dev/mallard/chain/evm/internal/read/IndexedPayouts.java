@@ -27,7 +27,7 @@ import java.util.Optional;
  * InboxEvent}s.
  *
  * @param bridge the chain's TokenBridge, if it is known
- * @param routes the listed token routes
+ * @param routes the token routes in the node's configuration
  */
 public record IndexedPayouts(Optional<BridgeAddress> bridge, List<BridgeAddress> routes) {
 
@@ -35,14 +35,20 @@ public record IndexedPayouts(Optional<BridgeAddress> bridge, List<BridgeAddress>
   private static final List<Hash32> OF_ROUTE =
       Kind.topics(PAID, DELAYED, REFUNDED, REFUND_DELAYED, CONFIRMED, RELEASED, CANCELLED);
 
-  /** The events that name a payout's id, and no chain. */
+  /**
+   * The topics of the events that identify a payout only by its id, and so cannot be filtered by
+   * remote chain.
+   */
   private static final List<Hash32> BY_ID = Kind.topics(CONFIRMED, RELEASED, CANCELLED);
 
   public IndexedPayouts {
     routes = List.copyOf(routes);
   }
 
-  /** Returns the TokenBridge's filter and then that of the routes. They cover all streams. */
+  /**
+   * Returns the log filter for the TokenBridge's payout events, followed by the filter for the
+   * token routes' events. Neither filter is restricted to one remote chain.
+   */
   List<LogFilter> filters() {
     List<LogFilter> filters = new ArrayList<>();
     bridge.ifPresent(address -> filters.add(LogFilter.of(address, OF_BRIDGE).andAny()));
@@ -56,7 +62,10 @@ public record IndexedPayouts(Optional<BridgeAddress> bridge, List<BridgeAddress>
     return routes.contains(log.address());
   }
 
-  /** Returns whether a log of the Inbox, the TokenBridge or a route is one of the latter two's. */
+  /**
+   * Returns whether a log comes from the TokenBridge or a token route, and not from the Inbox. The
+   * log must be from one of those contracts.
+   */
   boolean covers(LogRecord log) {
     return isFromRoute(log) || OF_BRIDGE.contains(log.topics().getFirst());
   }
@@ -72,8 +81,9 @@ public record IndexedPayouts(Optional<BridgeAddress> bridge, List<BridgeAddress>
   }
 
   /**
-   * Older contracts pay or delay a refund for any index that a Byzantine chain names; the endpoint
-   * is not at fault.
+   * Returns whether a payout event's entry index is a positive {@code long}. An invalid index is no
+   * fault of the endpoint: older contracts pay or delay a refund for any index that a Byzantine
+   * remote chain names.
    */
   private static boolean hasValidIndex(LogRecord log) {
     try {
@@ -84,8 +94,9 @@ public record IndexedPayouts(Optional<BridgeAddress> bridge, List<BridgeAddress>
   }
 
   /**
-   * Decodes a log that {@link #mayConcern} has accepted. A listed route may be any contract, so its
-   * malformed event is dropped, and is no fault of the endpoint.
+   * Decodes a log that {@link #mayConcern} has accepted. An address that is configured as a token
+   * route may hold any contract, so a malformed event from it is dropped, and is no fault of the
+   * endpoint.
    *
    * @param next the Inbox's and the TokenBridge's logs that follow
    */

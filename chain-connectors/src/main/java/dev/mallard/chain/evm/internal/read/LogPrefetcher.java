@@ -47,13 +47,19 @@ import org.slf4j.LoggerFactory;
 public final class LogPrefetcher {
   private static final int RESPONSE_BYTES_MAX = 4 << 20;
 
-  /** More entries are left to {@link OutboxScan}, which reads them in parts. */
+  /**
+   * If the new blocks have sent more entries than this, their logs are not prefetched. {@link
+   * OutboxScan} then reads them in parts.
+   */
   private static final int ENTRIES_MAX = 2_048;
 
   /** The approximate memory that a decoded log takes, apart from its data. */
   private static final int LOG_OVERHEAD_BYTES = 600;
 
-  /** If finality lags by more blocks, logs might leave the cache before they are final. */
+  /**
+   * Logs are not prefetched if the finalized head is more than this many blocks behind the latest
+   * block, because they might leave the cache before their block is final.
+   */
   private static final int FINALITY_BLOCKS_MAX = 16;
 
   private static final int SKIPPED_BLOCKS_MAX = 6;
@@ -69,7 +75,10 @@ public final class LogPrefetcher {
   private final InboxStreams inbox;
   private final InstantSource clock;
 
-  /** The last block that was tried for each remote chain. An idle chain's is not fetched again. */
+  /**
+   * The last block whose logs were requested, for each remote chain. It keeps the same block from
+   * being fetched at every poll while the chain is idle.
+   */
   private final Map<RsmId, BlockRef> tried = new ConcurrentHashMap<>();
 
   private volatile Instant pausedUntil = Instant.MIN;
@@ -114,13 +123,19 @@ public final class LogPrefetcher {
     }
   }
 
-  /** Records checked heads, and prefetches for all remote chains. */
+  /**
+   * Passes the verified heads of a poll to the cache, and prefetches the new blocks' logs for all
+   * remote chains.
+   */
   public void onHeads(ChainHeads heads) {
     recent.onHeads(heads);
     states.watched().forEach(this::prefetch);
   }
 
-  /** Fetches the logs of the blocks since the last poll, if the state at both ends is cached. */
+  /**
+   * Fetches the logs about one remote chain of the blocks since the last poll. It does nothing
+   * unless the contracts' state before and after those blocks is cached, to check the logs against.
+   */
   public void prefetch(RsmId other) {
     Optional<RecentBlocks.Ticket> ticket = recent.ticket(other);
     if (ticket.isEmpty()
@@ -154,7 +169,8 @@ public final class LogPrefetcher {
       if (base.equals(parent)) {
         fetch(ticket.get(), other, List.of(new Step(block, before, after)));
       } else if (after.entries() - before.entries() >= block.ref().number() - base.number()) {
-        // With fewer entries than blocks, the readers' own range queries take fewer calls.
+        // Several blocks are prefetched only if they average at least one entry each. With fewer
+        // entries, the normal readers' queries over a block range take fewer calls.
         fetch(ticket.get(), other, stepsSince(base, ticket.get(), other, before, after));
       }
     } catch (EndpointFaultException | RuntimeException e) {
@@ -169,7 +185,10 @@ public final class LogPrefetcher {
     }
   }
 
-  /** A block that is final at once is read only once, so caching it would save nothing. */
+  /**
+   * Returns whether the latest block is not final yet, but should be before its logs leave the
+   * cache. A block that is final at once is read only once, so caching it would save nothing.
+   */
   private static boolean isFinalSoon(ChainHeads heads) {
     return !heads.latest().equals(heads.finalized())
         && heads.latest().ref().number() - heads.finalized().ref().number() <= FINALITY_BLOCKS_MAX
@@ -244,7 +263,10 @@ public final class LogPrefetcher {
     return grouped;
   }
 
-  /** Returns the Inbox's queries and then the Outbox's, each only if its state has changed. */
+  /**
+   * Returns a block's log queries for the Inbox and then for the Outbox. A contract's queries are
+   * included only if its stream has advanced in that block.
+   */
   private List<RpcCall> logCalls(Step step, Hash32 other) {
     BlockRef block = step.block().ref();
     List<RpcCall> calls =
@@ -304,7 +326,10 @@ public final class LogPrefetcher {
     return entries;
   }
 
-  /** Decodes events, whose deliveries must lead from one state to the other without a gap. */
+  /**
+   * Decodes the Inbox's events of a block. Fails unless the deliveries among them lead from the
+   * Inbox's state before the block to its state after the block, without a gap.
+   */
   private List<InboxEvent> deliveries(
       List<LogRecord> logs, BlockHead block, Streams before, Streams after)
       throws EndpointFaultException {

@@ -131,8 +131,9 @@ public record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId st
   record Located(BlockRef block, long index, Hash32 acc) {}
 
   /**
-   * Requests the entries' logs, and fails unless they match. A backend that lags returns no log, so
-   * the missing ones are requested until several attempts in a row have found none.
+   * Requests the logs of entries a second time, and fails unless they show the given block, index
+   * and accumulator. A backend that lags returns no log, so missing logs are requested again until
+   * several attempts in a row have found none of them.
    */
   void requireAgain(Collection<Located> entries) throws EndpointFaultException {
     List<Located> open = List.copyOf(entries);

@@ -59,7 +59,10 @@ public final class OutboxScan {
 
   private static final int ENTRIES_DIVISOR = 4;
 
-  /** A scan takes no further cached block once it has this many bytes ([G-4]). */
+  /**
+   * A scan stops taking blocks from the cache once the logs that it has taken reach this many bytes
+   * ([G-4]).
+   */
   private static final int CACHED_BYTES_ENOUGH = 1 << 20;
 
   private final OutboxLogs logs;
@@ -76,10 +79,11 @@ public final class OutboxScan {
   private boolean isCursorPruned;
 
   /**
-   * Earlier responses, which the scan does not request again. It checks them like new ones.
+   * Earlier responses, which the scan does not request again. It checks them as it checks new
+   * responses.
    *
    * @param state the stream's state at the finalized head, given only if the cursor is at that
-   *     head's parent. Before it moves the cursor, the scan requests that head by number
+   *     head's parent. The scan still requests that head by number before it moves the cursor
    */
   record Cached(Optional<StreamPosition> state, Map<BlockRef, BlockLogs> blocks) {
     static final Cached NONE = new Cached(Optional.empty(), Map.of());
@@ -136,7 +140,8 @@ public final class OutboxScan {
       throws EndpointFaultException {
     long last = Math.min(target.count(), cursor.count() + entriesMax);
     OutboxLogs.IndexRange range = new OutboxLogs.IndexRange(cursor.count() + 1, last);
-    // One more index shows whether the state has omitted entries of the last block.
+    // If the range ends at the entry count that the Outbox reports, request one more index. A log
+    // for that index would show that the reported count omits entries of the last block.
     boolean isToEnd = last == target.count();
     OutboxLogs.IndexRange queried =
         isToEnd && entriesMax > 1 ? new OutboxLogs.IndexRange(range.first(), last + 1) : range;
@@ -246,7 +251,8 @@ public final class OutboxScan {
     List<BlockHead> heads = new ArrayList<>();
     for (int i = 0; i < index.size(); i++) {
       heads.add(linkedHead(index.get(i).block(), headers.subList(2 * i, 2 * i + 2)));
-      // No chain of parent hashes ties this header to the finalized head, so the log must name it.
+      // This header was fetched by number, and no chain of parent hashes ties it to the finalized
+      // head. So the block hash in the log must confirm it.
       if (!heads.getLast().ref().hash().equals(index.get(i).hash())) {
         throw new EndpointFaultException.Suspect(
             "its logs are not from its block " + heads.getLast().ref());

@@ -83,7 +83,11 @@ public final class OutboxStateVerifier implements EndpointCheck.Part {
     }
   }
 
-  /** A chain that has restarted from its exported state lacks even recent blocks. */
+  /**
+   * Fails unless the endpoint serves the log of a block's last entry. A refusal is tolerated if the
+   * endpoint also lacks the block's header, because a chain that has restarted from its exported
+   * state lacks even recent blocks.
+   */
   private static void requireLogUnlessPruned(OutboxLogs logs, BlockEntries block)
       throws EndpointFaultException {
     try {

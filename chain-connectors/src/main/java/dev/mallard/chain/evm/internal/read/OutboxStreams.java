@@ -60,7 +60,10 @@ public final class OutboxStreams {
    */
   private final Map<StreamId, OutboxCursor> verifiedCursors = new ConcurrentHashMap<>();
 
-  /** Each stream's last cursor that was inside a block. */
+  /**
+   * For each stream, the cursor of the last read that stopped before it had all entries that the
+   * Outbox reported, so that the last block it read may hold more.
+   */
   private final Map<StreamId, OutboxCursor> openCursors = new ConcurrentHashMap<>();
 
   public OutboxStreams(
@@ -100,8 +103,9 @@ public final class OutboxStreams {
               endpoint -> {
                 OutboxLogs logs = new OutboxLogs(endpoint, outbox, stream);
                 OutboxRead.Progress first = scan(logs, cursor, finalized, blocksMax);
-                // An empty read would end the open block's last bundle, although an earlier
-                // response counted more entries. A third response decides.
+                // The previous read was told of more entries, but this read finds none. Accepting
+                // that would end the last bundle of a block that may be incomplete, so scan once
+                // more and let the third response decide.
                 boolean isDisputed =
                     first.blocks().isEmpty() && cursor.equals(openCursors.get(stream));
                 return isDisputed ? scan(logs, cursor, finalized, blocksMax) : first;
@@ -132,7 +136,8 @@ public final class OutboxStreams {
       throws EndpointFaultException {
     Map<BlockRef, BlockLogs> blocks =
         recent.logsByBlock(logs.endpoint(), logs.stream().destination());
-    // A cached state may be stale, so it moves the cursor by one block at most.
+    // A cached Outbox state may be stale, and could make the cursor skip entries. So it is used
+    // only if it would move the cursor by a single block.
     Optional<StreamPosition> state =
         pool.quorum() == 1 && isNext(cursor, finalized)
             ? cached(logs.stream(), finalized.ref())

@@ -27,10 +27,13 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Reads past logs from the first endpoint that has them.
+ * Reads old logs, for example to fill gaps in the message index, from the first healthy endpoint
+ * that has them.
  *
- * @param relaying the connector's pool, which is only asked which endpoints are sound
- * @param own separate clients of the same URLs, so that refusals lower none of relaying's limits
+ * @param relaying the pool with which the connector relays messages; it is only asked which
+ *     endpoints are healthy
+ * @param own separate clients of the same URLs, so that a refused query does not lower the batch
+ *     and range limits that relaying uses
  */
 public record PastLogs(
     RpcPool relaying, RpcPool own, InboxStreams inbox, BridgeAddress outbox, long firstBlock)
@@ -87,11 +90,13 @@ public record PastLogs(
                 from,
                 to,
                 (first, last) -> {
-                  // Some endpoints return no logs, instead of an error, for blocks that they have
-                  // pruned.
+                  // Require the first block's header, because some endpoints return no logs,
+                  // instead of an error, for blocks that they have pruned.
                   heads.put(first, BlockReader.head(endpoint.send(RpcCall.block(first)), first));
-                  // Others occasionally return an empty result, and the index reads a block only
-                  // once. A query may combine two contracts, so any result may lack a delay.
+                  // Request the logs twice, because some endpoints occasionally return an empty
+                  // result, and the message index reads a block only once. A query may combine
+                  // calls for two contracts, so even a result with logs may lack the event of a
+                  // delayed payout.
                   return query.repeated().in(first, last);
                 });
     return new Page<>(Objects.requireNonNull(heads.get(page.from())), page.logs());

@@ -44,7 +44,10 @@ public final class RecentBlocks {
   /** The maximum size of the cached logs ([G-4]). */
   private static final int BYTES_MAX = 8 << 20;
 
-  /** Logs stay this many blocks behind the Outbox's cursor, because they are displayed later. */
+  /**
+   * A block's logs stay cached until the node has read the Outbox this many blocks further, because
+   * the logs are read again later for display.
+   */
   private static final int READ_BLOCKS_KEPT = 3;
 
   private final RpcPool pool;
@@ -60,10 +63,11 @@ public final class RecentBlocks {
   private record Cached(BlockHead head, Instant expiresAt, Map<RsmId, BlockLogs> logs) {}
 
   /**
-   * A permission to cache logs up to the latest block, which lapses when the cache is emptied.
+   * The context in which {@link LogPrefetcher} fetches logs up to the latest block. {@link #put}
+   * ignores those logs if the cache was emptied after this ticket was issued.
    *
    * @param previous the block that was the latest before
-   * @param endpoint the index of the endpoint that must serve them
+   * @param endpoint the index of the endpoint that must serve the logs
    */
   record Ticket(ChainHeads heads, Optional<BlockRef> previous, int endpoint, long generation) {}
 
@@ -79,7 +83,10 @@ public final class RecentBlocks {
     generation++;
   }
 
-  /** Records checked heads, whose ancestors are displayed from now on. */
+  /**
+   * Records the verified heads of a poll. Cached logs are displayed only if their block is the new
+   * latest block or one of its ancestors.
+   */
   synchronized void onHeads(ChainHeads next) {
     boolean isOutdated =
         heads != null && next.finalized().ref().number() < heads.finalized().ref().number();
@@ -104,7 +111,10 @@ public final class RecentBlocks {
     }
   }
 
-  /** Returns a ticket, unless the latest block is unknown or has its logs about that chain. */
+  /**
+   * Returns a {@link Ticket} for fetching the latest block's logs about a remote chain. Returns
+   * empty if the latest block is unknown, or if those logs are already cached.
+   */
   synchronized Optional<Ticket> ticket(RsmId other) {
     dropInvalid();
     return heads == null
@@ -114,7 +124,10 @@ public final class RecentBlocks {
         : Optional.of(new Ticket(heads, previous, endpoint, generation));
   }
 
-  /** Caches the logs of the ticket's latest block or of one of its ancestors. */
+  /**
+   * Caches a block's logs about a remote chain, unless the cache was emptied after the {@link
+   * Ticket} was issued. The block is the ticket's latest block or one of its ancestors.
+   */
   synchronized void put(Ticket ticket, RsmId other, BlockHead head, BlockLogs logs) {
     if (ticket.generation() != generation) {
       return;
@@ -127,7 +140,10 @@ public final class RecentBlocks {
     dropInvalid();
   }
 
-  /** Frees the logs of blocks that the Outbox's cursor has left behind. */
+  /**
+   * Frees the logs about a remote chain of the blocks that are more than {@link #READ_BLOCKS_KEPT}
+   * before {@code cursor}, the block up to which the Outbox has been read.
+   */
   synchronized void onRead(RsmId other, BlockRef cursor) {
     for (Cached block : blocks.values()) {
       if (block.head().ref().number() < cursor.number() - READ_BLOCKS_KEPT) {
@@ -137,7 +153,10 @@ public final class RecentBlocks {
     }
   }
 
-  /** Returns the logs that the given endpoint has served, of canonical and of replaced blocks. */
+  /**
+   * Returns all cached logs about a remote chain, by block, or none if they came from an endpoint
+   * other than {@code reader}. The result may include blocks that a reorg has replaced.
+   */
   synchronized Map<BlockRef, BlockLogs> logsByBlock(RpcEndpoint reader, RsmId other) {
     Map<BlockRef, BlockLogs> found = new HashMap<>();
     if (isFrom(reader)) {
@@ -184,7 +203,10 @@ public final class RecentBlocks {
     return Optional.of(events);
   }
 
-  /** Returns some blocks' entries to the given chains for display, if all of them are cached. */
+  /**
+   * Returns the entries that the blocks from {@code from} to {@code latest} have sent to the given
+   * remote chains, for display. Returns empty unless all of those blocks' logs are cached.
+   */
   public synchronized Optional<List<UnfinalEntries>> unfinal(
       RsmId chain, List<RsmId> others, long from, BlockHead latest) {
     dropInvalid();
@@ -204,7 +226,10 @@ public final class RecentBlocks {
     return others.isEmpty() || wanted.isEmpty() ? Optional.empty() : Optional.of(entries);
   }
 
-  /** Returns the blocks from a height up to a head, by parent hash, or none if one is missing. */
+  /**
+   * Returns the headers from block number {@code from} up to {@code head}, oldest first, by
+   * following parent hashes through the cache. Returns an empty list if a header is missing.
+   */
   private List<BlockHead> chain(long from, BlockHead head) {
     List<BlockHead> chain = new ArrayList<>(List.of(head));
     for (long number = head.ref().number(); number > from; number--) {
@@ -231,7 +256,10 @@ public final class RecentBlocks {
     return pool.endpoints().get(endpoint).isOf(reader);
   }
 
-  /** Drops everything after a fault or a failover, and otherwise expired and surplus blocks. */
+  /**
+   * Empties the cache if the endpoint in use has had a fault or was replaced. Otherwise evicts the
+   * oldest blocks that have expired or exceed the cache's limits.
+   */
   private void dropInvalid() {
     int inUse = pool.indexInUse();
     EndpointState state = pool.endpoints().get(inUse);

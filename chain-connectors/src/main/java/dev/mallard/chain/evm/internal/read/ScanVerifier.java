@@ -58,10 +58,12 @@ record ScanVerifier(
   }
 
   /**
-   * Returns the first and last entries of blocks for which only one response vouches. They decide
-   * the bundles' boundaries, and their accumulators cover all other entries.
+   * Returns those first and last entries of blocks that no second response has confirmed yet, so
+   * that they can be requested again. A block's first and last entry decide the bundles'
+   * boundaries, and their accumulators (running hashes) cover all entries in between.
    *
-   * @param covered the indexes of the last entries that their own block's state confirms
+   * @param covered the indexes of the last entries that the Outbox's state at their own block
+   *     confirms
    */
   private Set<OutboxLogs.Located> uncoveredEnds(List<BlockEntries> read, Set<Long> covered) {
     Set<OutboxLogs.Located> ends = new LinkedHashSet<>();
@@ -69,7 +71,9 @@ record ScanVerifier(
     boolean isPreviousComplete = true;
     for (BlockEntries block : read) {
       BlockRef ref = block.block().ref();
-      // The prefetcher has compared a cached block's first entry with the parent's state.
+      // A block's first entry needs no second request if the preceding block's end is confirmed, or
+      // if the block is cached: LogPrefetcher has then compared that entry with the Outbox's state
+      // at the parent block.
       if (!(isPreviousComplete && ref.number() == previous + 1) && !isFirstEntryCached(block)) {
         ends.add(
             new OutboxLogs.Located(ref, block.entries().getFirst().index(), block.accs().get(1)));

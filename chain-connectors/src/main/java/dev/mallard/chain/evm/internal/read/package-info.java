@@ -1,6 +1,6 @@
 /**
- * Reads and cross-checks a chain's heads, its gas price, its Outbox and its Inbox. This package is
- * internal and may change in any release.
+ * Reads and cross-checks a chain's newest and finalized blocks, its Outbox and its Inbox. This
+ * package is internal and may change in any release.
  */
 @NullMarked
 package dev.mallard.chain.evm.internal.read;

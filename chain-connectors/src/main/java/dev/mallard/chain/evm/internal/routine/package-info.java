@@ -1,6 +1,6 @@
 /**
- * Sends the transactions that a node makes by itself on an EVM chain, within a budget, such as
- * releases of delayed payouts.
+ * Performs a node's routine work on an EVM chain: optional transactions that it sends by itself
+ * within a budget, such as releases of delayed payouts.
  */
 @NullMarked
 package dev.mallard.chain.evm.internal.routine;

@@ -28,7 +28,10 @@ import org.web3j.protocol.core.methods.response.TransactionReceipt;
  */
 public record EncodedCall(BridgeAddress contract, String data) {
 
-  /** Chooses a wrapper's function and its arguments. A view does not have this return type. */
+  /**
+   * Chooses a function of a contract's generated wrapper, and its arguments. Only a function that
+   * changes state has this return type, so a view cannot be chosen by accident.
+   */
   @FunctionalInterface
   public interface Selection<W> {
     RemoteFunctionCall<TransactionReceipt> of(W wrapper);
@@ -47,8 +50,9 @@ public record EncodedCall(BridgeAddress contract, String data) {
   }
 
   /**
-   * Also serves the functions that other contracts share with a TokenBridge: the roles and pauses
-   * of the Outbox and the Inbox, the payouts of a route, and the arrival of a message.
+   * Encodes a call of a TokenBridge. It also encodes the functions that other contracts share with
+   * a TokenBridge: the roles and pauses of the Outbox and the Inbox, the payouts of a token route,
+   * and the arrival of a message.
    */
   public static EncodedCall toBridge(BridgeAddress contract, Selection<TokenBridge> function) {
     return encode(contract, BridgeAbi.BRIDGE, function);
@@ -74,12 +78,16 @@ public record EncodedCall(BridgeAddress contract, String data) {
     return encode(contract, BridgeAbi.MIGRATOR, function);
   }
 
-  /** Serves any ERC-20 token. */
+  /** Encodes a call of any ERC-20 token. */
   public static EncodedCall toToken(BridgeAddress contract, Selection<BridgedToken> function) {
     return encode(contract, BridgeAbi.TOKEN, function);
   }
 
-  /** Serves the QBFT header adapter, and the functions that all stake adapters inherit. */
+  /**
+   * Encodes a call of a stake adapter, a contract that reports the weights of a chain's own
+   * validators to the StakeRegistry. It covers {@code QbftHeaderStake}, and the functions that all
+   * adapters inherit.
+   */
   public static EncodedCall toAdapter(BridgeAddress contract, Selection<QbftHeaderStake> function) {
     return encode(contract, BridgeAbi.HEADER_STAKE, function);
   }
@@ -88,7 +96,10 @@ public record EncodedCall(BridgeAddress contract, String data) {
     return new EncodedCall(contract, function.of(wrapper).encodeFunctionCall());
   }
 
-  /** Returns the call data, for a contract that makes this call in turn. */
+  /**
+   * Returns the call data as bytes, for passing it to another contract, such as the Council, that
+   * then makes this call.
+   */
   public Bytes bytes() {
     return Bytes.fromHexString(data);
   }

@@ -99,10 +99,7 @@ public final class NonceQueue {
   /** The highest gas limit of one transaction, derived from the last block that was read. */
   private volatile long gasMax;
 
-  /**
-   * Whether a stalled transaction had to be resent at the chain's apparent minimum price, {@link
-   * GasPrice#minimum}. It is reset when the chain shows no such minimum.
-   */
+  /** Whether a stalled transaction had to pay {@link GasPrice#minimum}; reset when that is 0. */
   private volatile boolean isMinimumNeeded;
 
   /**
@@ -232,10 +229,7 @@ public final class NonceQueue {
         delivery -> belongsTo(delivery, stream) && delivery.call().firstIndex() >= firstIndex);
   }
 
-  /**
-   * Stops tracking a delivery, which frees its nonce. The stream's later deliveries are abandoned
-   * too, because they would revert without it.
-   */
+  /** Frees a delivery's nonce, and those of the later deliveries that would revert without it. */
   private void giveUp(PendingDelivery delivery) {
     deliveries.remove(delivery);
     delivery.call().stream().ifPresent(stream -> abandonFrom(stream, delivery.call().firstIndex()));
@@ -352,11 +346,7 @@ public final class NonceQueue {
     };
   }
 
-  /**
-   * Broadcasts a transaction of routine work, such as releasing a delayed payout, with the next
-   * nonce after the pending deliveries. Throws {@link RoutineSender.Withheld} if the transaction
-   * could hinder deliveries.
-   */
+  /** Sends an optional call after pending deliveries, or throws {@link RoutineSender.Withheld}. */
   synchronized TransactionSender.Broadcast sendRoutine(
       DeliveryCall call, Consumer<SenderAccount.Signed> beforeOffer)
       throws ChainUnavailableException {
@@ -486,10 +476,7 @@ public final class NonceQueue {
     return new SubmissionStatus.Pending(delivery.current());
   }
 
-  /**
-   * Stops tracking a delivery for which the caller has found a receipt, provided that the account's
-   * state shows its nonce as used. Returns whether the nonce is used.
-   */
+  /** Returns whether a delivery with a receipt has used its nonce, and if so stops tracking it. */
   synchronized boolean tryComplete(Submission.Sent sent) throws ChainUnavailableException {
     long nonce = findDelivery(sent).map(PendingDelivery::nonce).orElse(sent.nonce());
     boolean isUsed = nonce < minedCount || nonce < refreshAccount().mined();
