@@ -312,7 +312,7 @@ final class BenchCommand {
 
     @Override
     public Integer call() throws IOException {
-      // The launcher gives this JVM the memory of two clusters of four.
+      // The ./mallard script gives this JVM the memory of eight nodes: two clusters of four.
       JvmOptions.ofThisJvm(8).notice("the microbenchmarks").ifPresent(this::println);
       PartsBench.run(part, out());
       return ExitCode.OK;

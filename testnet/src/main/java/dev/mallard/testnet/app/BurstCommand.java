@@ -23,7 +23,10 @@ import picocli.CommandLine.Option;
 final class BurstCommand extends DevCommand {
   private static final int TRANSFERS_MAX = 20_000;
 
-  /** Algorand's Outbox refuses more than about 4,000 messages without a receipt. */
+  /**
+   * The most messages in a burst. Algorand's Outbox refuses new messages while about 4,000 are
+   * waiting for their receipts.
+   */
   private static final int MESSAGES_MAX = 3_000;
 
   @Mixin private FolderOption folder = new FolderOption();

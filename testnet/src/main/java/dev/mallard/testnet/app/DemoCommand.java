@@ -171,7 +171,10 @@ final class DemoCommand extends DevCommand {
     return exitCode(runner.finish(report, json));
   }
 
-  /** Checks the options of a demo that has its own script, on a fixed number of anvil chains. */
+  /**
+   * Rejects the options that shape the default demo's traffic and faults, for a demo that follows
+   * its own fixed script.
+   */
   private void refuseWorkloadOptions(String demo) {
     for (String option : List.of("--transfers", "--halt", "--seed")) {
       require(!isGiven(option), "omit " + option + " with " + demo);

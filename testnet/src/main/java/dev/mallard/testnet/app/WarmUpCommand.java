@@ -31,7 +31,10 @@ import picocli.CommandLine.Option;
 final class WarmUpCommand extends BaseCommand {
   private static final String LISTS = "bridge-node/src/main/resources/dev/mallard/cli/cache";
 
-  /** Identifies the recording of {@code testnet up}, which loads much that no node does. */
+  /**
+   * A class name that identifies the class list recorded by {@code testnet up}. That list is
+   * skipped, because the command loads many classes that no node needs.
+   */
   private static final String STARTER = "dev/mallard/testnet/harness/NetworkStarter ";
 
   @Option(names = "--save", description = "Rewrite the class lists in the checkout's sources.")
@@ -59,12 +62,13 @@ final class WarmUpCommand extends BaseCommand {
     // The network outlives the command that starts it, so Ctrl-C alone would leave it running.
     try (ShutdownHook _ = new ShutdownHook(() -> stop(network))) {
       run(nodes, MallardTestnet.class.getName(), "testnet", "up", "--stakes=1,1/1", folder);
-      // A local network's nodes have their own main class, so this adds the operators' one.
+      // A local network's nodes have their own main class, so also record the main class that
+      // operators run.
       run(nodes, JavaCommand.INSTALLED, "run", "--example-config");
       run(commands, JavaCommand.INSTALLED, "transfer", "--amount=0.001", "--yes", "--wait", folder);
       run(commands, JavaCommand.INSTALLED, "status", folder);
     } finally {
-      // A JVM completes its recording when it exits.
+      // Stop the nodes, because a JVM completes its list of loaded classes only when it exits.
       NetworkShutdown.down(network);
     }
   }
@@ -77,7 +81,10 @@ final class WarmUpCommand extends BaseCommand {
     }
   }
 
-  /** Runs a main class. Its JVM, and each JVM that it starts, writes a recording to the folder. */
+  /**
+   * Runs a main class. Its JVM, and each JVM that it starts, writes a list of the classes that it
+   * loads to the folder {@code recordings}.
+   */
   private static void run(Path recordings, String... mainAndArguments) throws IOException {
     String option = "-XX:DumpLoadedClassList=" + recordings.resolve("%p.list");
     List<String> command = new ArrayList<>(List.of("env", "JAVA_TOOL_OPTIONS='" + option + "'"));

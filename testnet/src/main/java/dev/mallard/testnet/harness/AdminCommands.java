@@ -34,7 +34,10 @@ final class AdminCommands {
     CommandResult.mallard(Stream.concat(Stream.of(arguments), key).toArray()).orThrow();
   }
 
-  /** Runs {@code connect} on chain files, and admits all their registered validators. */
+  /**
+   * Runs {@code mallard connect} on the given chain files, and admits every validator that has
+   * registered on those chains to its chain's first validator set.
+   */
   static void connect(NetworkFolder folder, List<Path> chains, Object... more) throws IOException {
     List<Object> arguments = new ArrayList<>(List.of("connect"));
     arguments.addAll(chains);

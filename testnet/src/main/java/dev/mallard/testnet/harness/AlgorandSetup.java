@@ -35,7 +35,10 @@ public final class AlgorandSetup {
   /** The ALGO that a bridge node gets for its transactions. */
   public static final long NODE_FUNDS = 10_000;
 
-  /** The window is short, because a message to a recipient that aborts fails only at its end. */
+  /**
+   * The number of Algorand rounds for which nodes try to execute an accepted message. It is small,
+   * because a message whose recipient aborts is recorded as failed only after these rounds.
+   */
   private static final long WINDOW_ROUNDS = 20;
 
   private static final long ASSET_TOTAL = 1_000_000_000_000L;
@@ -84,7 +87,10 @@ public final class AlgorandSetup {
         apps.outbox().id(), apps.inbox().id(), apps.registry().id(), file.deploymentBlock());
   }
 
-  /** Creates a test asset without any role, of which the test user holds all. */
+  /**
+   * Creates a test asset that has no manager, reserve, freeze or clawback account. The test user
+   * holds its whole supply.
+   */
   private static BridgeAddress createAsset(Side side) throws IOException {
     MsgpackMap params =
         MsgpackMap.EMPTY

@@ -89,8 +89,8 @@ final class BridgeSetup {
    * Deploys the contracts, registers the validators and connects all chains. Returns each chain's
    * contract addresses.
    *
-   * @param isHandedOver whether to hand administration to the council; false if the administrator
-   *     has further chains to connect
+   * @param isHandedOver whether to hand administration to the council, the contract through which
+   *     the validators vote; false if the administrator has further chains to connect
    */
   List<NetworkState.Contracts> deploy(List<Deployment> deployments, boolean isHandedOver)
       throws IOException {

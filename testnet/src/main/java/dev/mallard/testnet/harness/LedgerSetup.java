@@ -83,8 +83,8 @@ record LedgerSetup(LocalNetwork network) {
   }
 
   /**
-   * Registers a ledger on an EVM chain, using the first test account, which remains that chain's
-   * administrator.
+   * Registers a ledger (a chain without contracts) as a remote chain in an EVM chain's contracts.
+   * It sends from the first test account, which remains the EVM chain's administrator.
    */
   private void register(Side ledger, Side chain) throws IOException {
     AdminCommands.connect(network.folder(), List.of(file(chain)), file(ledger));

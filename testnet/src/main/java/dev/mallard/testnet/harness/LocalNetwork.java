@@ -128,8 +128,8 @@ public final class LocalNetwork implements AutoCloseable {
   }
 
   /**
-   * Returns a timeout, which is longer with Algorand or Besu: their nodes leave the bridge nodes
-   * less CPU time.
+   * Returns the given timeout, tripled if the network has an Algorand or Besu chain. The nodes of
+   * those chains leave the bridge nodes less CPU time.
    */
   public Duration scaled(Duration timeout) {
     boolean isBusy = state().hasAlgorand() || state().sides().stream().anyMatch(Side::isBesu);

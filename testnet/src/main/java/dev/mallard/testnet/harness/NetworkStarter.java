@@ -247,8 +247,8 @@ public final class NetworkStarter {
   }
 
   /**
-   * Waits until all blocks are final, because bridge nodes read their connections from final
-   * blocks.
+   * Waits until all blocks are final, because bridge nodes read from final blocks which chains are
+   * connected to their own.
    */
   private void awaitFinality() throws IOException {
     for (LocalChain chain : chains) {

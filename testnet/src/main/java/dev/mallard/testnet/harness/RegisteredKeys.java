@@ -9,11 +9,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 
-/** Names the validators of a local chain, on which no third party can register. */
+/**
+ * Lists the keys that have registered as validators of a local chain. All of them can be admitted,
+ * because no third party can register on a local chain.
+ */
 public final class RegisteredKeys {
   private RegisteredKeys() {}
 
-  /** Returns an {@code --admit} option for each candidate, or none once the chain has an epoch. */
+  /**
+   * Returns an {@code --admit} option of {@code mallard connect} for each key that has registered
+   * for the chain's first validator set. Returns none once the first epoch has begun.
+   */
   public static List<String> admitOptions(Path chainFile) throws IOException {
     try (Chains chains = new Chains(Access.COMMAND)) {
       Candidates candidates =

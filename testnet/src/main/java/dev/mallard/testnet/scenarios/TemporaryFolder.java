@@ -58,7 +58,10 @@ public final class TemporaryFolder implements AutoCloseable {
     return !Files.exists(path);
   }
 
-  /** Removes the folder. A failure is only logged, so that it does not cost a run's results. */
+  /**
+   * Removes the folder. A failure is only logged, so that the run's results are not lost to an
+   * exception.
+   */
   @Override
   public void close() {
     remove();

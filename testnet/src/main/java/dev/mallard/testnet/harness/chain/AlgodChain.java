@@ -38,7 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * A local Algorand network: four algod nodes in consensus, with rounds of about a second. They
  * listen only on loopback, use no DNS bootstrap, and send no telemetry. The last node has a tenth
- * of the online stake, and is the only one without which rounds continue.
+ * of the online stake, and is the only node that can fail without halting the chain.
  */
 public final class AlgodChain extends LocalChain {
   public static final int NODES = 4;
@@ -47,8 +47,8 @@ public final class AlgodChain extends LocalChain {
   public static final long ALGO = 1_000_000;
 
   /**
-   * The rounds for which participation keys are valid. Each 1,000 cost a second of CPU time at the
-   * start.
+   * The number of rounds for which participation keys are valid. Generating the keys takes a second
+   * of CPU time for each 1,000 rounds when the chain starts.
    */
   private static final long ROUNDS = 30_000;
 
@@ -62,7 +62,8 @@ public final class AlgodChain extends LocalChain {
   private static final String TOKEN_FILE = "algod.token";
 
   /**
-   * With the default key dilution of 10,000, an algod rewrites megabytes of keys in every round.
+   * The template for {@code goal network create}. It sets a smaller key dilution, because with the
+   * default of 10,000 an algod rewrites megabytes of participation keys in every round.
    */
   private static final String TEMPLATE =
       """
@@ -93,7 +94,8 @@ public final class AlgodChain extends LocalChain {
   /**
    * Creates the chain without launching it.
    *
-   * @param isShortLived whether it may stop producing blocks after an hour, and not after eight
+   * @param isShortLived whether the chain needs to produce blocks for only one hour, instead of
+   *     eight
    */
   public AlgodChain(RsmId id, boolean isShortLived, NetworkFolder folder, OnStarted onStarted) {
     super(id, folder, onStarted);
@@ -170,7 +172,10 @@ public final class AlgodChain extends LocalChain {
     await("produces no blocks", node -> round(node).orElse(0) > 0);
   }
 
-  /** Replaces the funded accounts' addresses, because goal keeps its own keys in SQLite files. */
+  /**
+   * Returns goal's genesis with the two funded accounts replaced by test accounts. The keys that
+   * goal generated for them are hard to use, because it keeps them in SQLite files.
+   */
   private JsonNode genesisWithTestAccounts() {
     JsonNode genesis = JSON.readTree(data(0).resolve("genesis.json"));
     for (JsonNode account : genesis.path("alloc")) {
@@ -182,7 +187,10 @@ public final class AlgodChain extends LocalChain {
     return genesis;
   }
 
-  /** Returns a protocol's parameters, in which only the wait for proposals is changed. */
+  /**
+   * Returns the consensus parameters of an Algorand protocol version, changed only so that nodes
+   * wait less for block proposals.
+   */
   private static JsonNode shortRounds(String protocol) throws IOException {
     String all = CommandResult.run(List.of("goal", "protocols")).orThrow();
     ObjectNode parameters = (ObjectNode) JSON.readTree(all).required(protocol);
@@ -199,15 +207,18 @@ public final class AlgodChain extends LocalChain {
     config
         .put("EndpointAddress", restAddress)
         .put("NetAddress", gossipAddress)
-        // The web UI uses the first node, and has no token. Administration still needs one.
+        // The web UI uses the first node and has no API token, so that node requires none. Its
+        // administrative endpoints still need a token.
         .put("DisableAPIAuth", node == 0)
         .put("DNSBootstrapID", "")
         .put("EnableP2P", false)
         .put("EnableProfiler", false)
         .put("EnableMetricReporting", false)
-        // A bridge node that joins late reads the chain from the deployment on.
+        // Keep all blocks, because a bridge node that joins late reads the chain from the round in
+        // which the bridge was deployed.
         .put("MaxBlockHistoryLookback", rounds)
-        // The detector of development builds is slow, and ends a node on a busy machine.
+        // Disable the deadlock detector of algod's development builds. It is slow, and terminates a
+        // node on a busy machine.
         .put("DeadlockDetection", -1)
         // These caches are sized for a public network, and take long to allocate.
         .put("DisableLedgerLRUCache", true)

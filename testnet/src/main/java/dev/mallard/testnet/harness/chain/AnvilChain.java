@@ -31,8 +31,8 @@ public final class AnvilChain extends ContractChain implements AutoCloseable {
 
   /**
    * The number of blocks whose states, transactions and logs a pruned chain keeps. Anvil omits
-   * older logs without an error, so a node that starts later than this after the last delivery
-   * reports a faulty RPC until the next one.
+   * older logs without an error. A bridge node that starts more than this many blocks after the
+   * last delivery therefore reports a faulty RPC endpoint until the next delivery.
    */
   private static final int RETAINED_BLOCKS = 256;
 

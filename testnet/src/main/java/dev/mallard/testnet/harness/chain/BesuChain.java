@@ -126,7 +126,10 @@ public final class BesuChain extends ContractChain {
         firstPort + 2);
   }
 
-  /** Waits until enough validators have proposed a block for the stake adapter to be deployed. */
+  /**
+   * Waits until enough different validators have proposed a block. The contract that reads the
+   * chain's validators for the bridge needs those blocks' headers to be deployed.
+   */
   @Override
   public void awaitUp() throws IOException {
     await("produces no blocks", node -> node.blockNumber().orElse(0) > 0);

@@ -15,8 +15,9 @@ import java.util.stream.Stream;
 /** The data folder and ports of a geth without peers, which a consensus client drives. */
 record GethHome(Path program, Path folder, int rpcPort, int enginePort) {
   /**
-   * The fork time of a chain that starts under Amsterdam. It includes the genesis block, on which
-   * geth estimates gas whenever a reorg has removed the first block.
+   * The Amsterdam fork time of a chain that has those rules from the start. The fork must cover the
+   * genesis block too, because geth estimates gas on that block whenever a reorg has removed block
+   * 1.
    */
   static final OptionalLong AT_GENESIS = OptionalLong.of(0);
 

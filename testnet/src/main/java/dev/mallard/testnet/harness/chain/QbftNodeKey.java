@@ -38,8 +38,9 @@ public record QbftNodeKey(int index) {
   }
 
   /**
-   * Returns the validator's statement that an owner manages its bridge membership. Its date is
-   * fixed, so that it is submitted only once.
+   * Returns this validator's signed statement that the account {@code owner} may manage its
+   * membership in the bridge. The statement's date is fixed, so repeated calls give the same
+   * statement, which is submitted to the chain only once.
    */
   public Authorization authorize(BridgeAddress registry, Wallet owner) {
     return new Authorization(

@@ -21,8 +21,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * How the options of a JVM differ from those with which the package runs a node. Test networks and
- * benchmarks print the differences, so that their figures are not mistaken for an operator's.
+ * How the options of a JVM differ from the shipped options, with which Mallard's release package
+ * runs a node. Test networks and benchmarks print the differences, so that their figures are not
+ * mistaken for an operator's.
  *
  * @param differences each added or changed option, and "no OPTION" for each missing one
  */
@@ -45,13 +46,16 @@ public record JvmOptions(List<String> differences) {
           "-Dmallard.args",
           "-Dmallard.home");
 
-  /** Launcher options whose value is the next argument, apart from the class path. */
+  /**
+   * Matches the options of the {@code java} command whose value is the next argument, except the
+   * class path options.
+   */
   private static final Pattern TWO_WORDS =
       Pattern.compile("-p|--(add-[a-z]+|module-path|patch-module|enable-native-access)");
 
   private static final Set<String> CLASS_PATH = Set.of("-cp", "-classpath", "--class-path");
 
-  /** The sizes that grow with the number of nodes in a JVM. */
+  /** Matches the options for memory sizes, which grow with the number of nodes in a JVM. */
   private static final Pattern MEMORY =
       Pattern.compile("(-Xm[snx]|-XX:MaxDirectMemorySize=)([0-9]+)m");
 
@@ -61,7 +65,7 @@ public record JvmOptions(List<String> differences) {
     differences = List.copyOf(differences);
   }
 
-  /** Returns the options with which the package runs a node. */
+  /** Returns the JVM options with which Mallard's release package runs a node. */
   public static List<String> shipped() {
     try (InputStream file = Mallard.class.getResourceAsStream("node.jvm")) {
       return words(new String(Objects.requireNonNull(file).readAllBytes(), StandardCharsets.UTF_8));
@@ -70,28 +74,34 @@ public record JvmOptions(List<String> differences) {
     }
   }
 
-  /** Returns the shipped options with the memory of several nodes that share one JVM. */
+  /**
+   * Returns the release package's JVM options, with the memory sizes multiplied by the number of
+   * nodes that share one JVM.
+   */
   public static List<String> shipped(int nodes) {
     return shipped().stream().map(option -> scaled(option, nodes)).toList();
   }
 
   /**
-   * Compares the options of the running JVM.
+   * Compares the options of the running JVM with those of the release package.
    *
-   * @param nodes the number of nodes that share it, each of which may add a node's memory
+   * @param nodes the number of nodes that share the JVM, each of which may add a node's memory
    */
   public static JvmOptions ofThisJvm(int nodes) {
     return compare(ManagementFactory.getRuntimeMXBean().getInputArguments(), nodes);
   }
 
-  /** Compares the options of the nodes that this process starts with the given main class. */
+  /**
+   * Compares the release package's JVM options with those of the nodes that this process starts
+   * with the given main class.
+   */
   public static JvmOptions ofNode(String main) throws IOException {
     return ofCommand(JavaCommand.node(main, Path.of(""), Path.of("")));
   }
 
   /**
-   * Compares the options that a child process gets from its command, its argument files and the
-   * JVM's environment variables.
+   * Compares the release package's JVM options with those that a child process gets from its
+   * command, its argument files and the JVM's environment variables.
    *
    * @param command the {@code java} program and its arguments; the main class is optional
    */
@@ -140,7 +150,8 @@ public record JvmOptions(List<String> differences) {
   }
 
   /**
-   * Returns a line for the user, unless the options are the shipped ones.
+   * Returns a line that tells the user how the options differ from the release package's, or empty
+   * if they do not.
    *
    * @param subject what runs with these options, in the plural, such as "the nodes"
    */
@@ -190,7 +201,8 @@ public record JvmOptions(List<String> differences) {
 
   private static String name(String option) {
     if (option.startsWith("-XX:CompileCommand=")) {
-      // These accumulate.
+      // The JVM applies every CompileCommand option, so a later one does not replace an earlier
+      // one.
       return option;
     }
     return option.replaceFirst("^(-X(?:m[snx]|ss)).*|=.*", "$1").replaceFirst("^-XX:[+-]", "-XX:");

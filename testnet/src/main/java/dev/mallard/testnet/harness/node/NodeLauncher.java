@@ -32,8 +32,8 @@ public final class NodeLauncher {
   }
 
   /**
-   * Returns a line for the user, unless all the named nodes were last started with the shipped JVM
-   * options.
+   * Returns a notice for the user if any of the named nodes was last started with other JVM options
+   * than those of the release package.
    */
   public static Optional<String> jvmNotice(List<String> names, NetworkFolder folder)
       throws IOException {

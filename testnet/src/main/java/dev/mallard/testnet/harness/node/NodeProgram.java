@@ -20,7 +20,10 @@ public sealed interface NodeProgram {
     }
   }
 
-  /** The {@code bin/mallard} of an unpacked package, which chooses the runtime and its options. */
+  /**
+   * The script {@code bin/mallard} of an unpacked release package, which chooses the Java runtime
+   * and its options.
+   */
   record Launcher(Path script) implements NodeProgram {
     @Override
     public ChildProcess start(String name, Path config, NetworkFolder folder) throws IOException {

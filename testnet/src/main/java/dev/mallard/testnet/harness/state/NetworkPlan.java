@@ -12,7 +12,8 @@ import java.util.List;
  * The description of a local network to start. Every chain is connected to every other chain.
  *
  * @param chains the family of each chain
- * @param notice the notice period before a remote validator set is replaced
+ * @param notice the time that must pass between an administrator's announcement and its replacement
+ *     of a remote validator set
  * @param ledgers the options for etcd clusters
  * @param isShortLived whether the network is needed for less than an hour, which lets Algorand
  *     start sooner
@@ -99,7 +100,10 @@ public record NetworkPlan(
     }
   }
 
-  /** Returns a copy with the given notice period. */
+  /**
+   * Returns a copy with the given notice period: the time between an administrator's announcement
+   * and its replacement of a remote validator set.
+   */
   public NetworkPlan withNotice(Duration other) {
     return new NetworkPlan(
         folder, stakes, chains, other, ledgers, isShortLived, nodeSettings, isPruned);

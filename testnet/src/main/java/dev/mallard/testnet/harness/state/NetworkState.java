@@ -154,7 +154,8 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
 
     /**
      * Returns the index of the chain node that a demo kills together with a validator's bridge
-     * node, if any. On Algorand it is the last algod, the only one without which rounds continue.
+     * node, if any. On Algorand it is the last algod, the only one that can fail without halting
+     * the chain.
      */
     public OptionalInt chainNodeKilledWith(int validator) {
       if (isAlgorand()) {
@@ -362,7 +363,7 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
         .toList();
   }
 
-  /** Returns whether a chain is Algorand. */
+  /** Returns whether any chain of the network is an Algorand chain. */
   public boolean hasAlgorand() {
     return sides.stream().anyMatch(Side::isAlgorand);
   }

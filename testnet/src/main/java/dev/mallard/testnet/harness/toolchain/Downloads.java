@@ -4,7 +4,10 @@ import dev.mallard.testnet.harness.process.Checkout;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Commands that download packages under the build's deadline, and retry after a failure. */
+/**
+ * Builds commands that download packages. They run through the scripts in {@code .mvn}, which set a
+ * deadline and retry after a failure.
+ */
 public final class Downloads {
   private Downloads() {}
 

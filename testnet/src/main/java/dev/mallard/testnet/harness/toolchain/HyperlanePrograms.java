@@ -13,9 +13,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Hyperlane's npm package in the user's cache folder.
+ * The npm package of Hyperlane, another bridge with which benchmarks compare Mallard, installed in
+ * the user's cache folder.
  *
- * @param scripts the checkout's folder with the scripts that run it
+ * @param scripts the checkout's folder with the scripts that run Hyperlane
  */
 public record HyperlanePrograms(Path scripts, Path installation, String nodeVersion) {
   public static final String VERSION = "44.0.2";

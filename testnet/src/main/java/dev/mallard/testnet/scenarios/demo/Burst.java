@@ -35,10 +35,16 @@ public final class Burst {
   private final Progress progress;
   private final List<Route> routes;
 
-  /** For each route, the index of the last entry that was sent before the burst. */
+  /**
+   * For each direction between two chains, the index of the last entry that was sent before the
+   * burst.
+   */
   private final Map<Route, Long> sentBefore = new LinkedHashMap<>();
 
-  /** For each route, the index of the last entry that was executed before the burst. */
+  /**
+   * For each direction between two chains, the index of the last entry that was executed before the
+   * burst.
+   */
   private final Map<Route, Long> executedBefore = new LinkedHashMap<>();
 
   private long shownNanos = System.nanoTime();
@@ -220,8 +226,8 @@ public final class Burst {
   }
 
   /**
-   * Returns how far a counter of the contracts has grown, over all routes. Reading their logs
-   * instead would slow the chains that are being measured.
+   * Returns how far a contract's entry counter has grown since the baseline, summed over all
+   * directions. Counting the contracts' logs instead would slow the chains that are being measured.
    */
   private static long countSince(Map<Route, Long> baseline, Parallel.Task<Route, Long> counter)
       throws IOException {

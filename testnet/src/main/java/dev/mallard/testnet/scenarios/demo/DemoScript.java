@@ -43,16 +43,17 @@ public final class DemoScript {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /**
-   * The number of items sent just before nodes are killed, so that some are in flight at the kill.
+   * The number of transfers or messages sent just before nodes are killed, so that some are in
+   * flight at the kill.
    */
   private static final int ITEMS_BEFORE_KILL = 2;
 
-  /** The period over which items are spread while the validator sets change. */
+  /** The period over which transfers or messages are spread while the validator sets change. */
   private static final Duration VALIDATOR_CHANGE_PERIOD = Duration.ofSeconds(30);
 
   /**
-   * The poll interval. It is long because polls compete with the items for the capacity of chains
-   * and nodes.
+   * The poll interval. It is long because polls compete with the demo's traffic for the capacity of
+   * chains and nodes.
    */
   private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
 
@@ -86,7 +87,10 @@ public final class DemoScript {
     phaseMillis.put("start", startMillis);
   }
 
-  /** Sends the items, injects the faults of each phase, and returns the report. */
+  /**
+   * Sends the workload's transfers or messages, injects the faults of each phase, and returns the
+   * report.
+   */
   public Report run() throws IOException {
     timed("fault-free", () -> playFaultFree(workload.begin(Phase.FAULT_FREE)));
     timed("nodes down", () -> playKill(workload.begin(Phase.NODES_DOWN)));
@@ -124,7 +128,11 @@ public final class DemoScript {
     faultFree = new FaultFreePhase(monitor.counts(), starvation);
   }
 
-  /** Sends items, and waits for them. If the machine starves a node, that counts as a fault. */
+  /**
+   * Sends transfers or messages without injecting a fault, and waits for them to complete. If an
+   * overloaded machine starves a node of CPU time meanwhile, that is recorded as a fault and
+   * returned.
+   */
   private Optional<Starvation> sendWithoutFaults(int count, String reached) throws IOException {
     Map<String, Long> pids = new HashMap<>();
     for (NodeMonitor.MonitoredNode watched : monitor.nodes()) {
@@ -201,7 +209,7 @@ public final class DemoScript {
     outages.closeFaultWindow();
   }
 
-  /** Sends items while the validator sets of two chains change. */
+  /** Sends transfers or messages while the validator sets of two chains change. */
   private void playChange(int count) throws IOException {
     view.onStep(sending(count) + " while validators join and leave");
     var rotation = new FutureTask<>(() -> ValidatorRotation.play(network, view));

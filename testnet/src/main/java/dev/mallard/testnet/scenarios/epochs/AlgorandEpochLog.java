@@ -50,7 +50,7 @@ record AlgorandEpochLog(Side side, BridgeReader reader) implements EpochLog {
     return stakes;
   }
 
-  /** A key has no replacement on Algorand. */
+  /** Returns empty, because a validator on Algorand cannot move its bond to another key. */
   @Override
   public Optional<BridgeAddress> successor(BridgeAddress key) {
     return Optional.empty();

@@ -101,7 +101,8 @@ final class AlgorandValidatorClient extends ChainValidators {
   @Override
   public boolean withdrawBond(Node node) throws IOException {
     if (isLocked(node)) {
-      // For a key that has left, this shortens the unbonding as soon as no chain trusts the key.
+      // The key has already left. Leaving again shortens its unbonding period, once no other chain
+      // trusts the key.
       leave(node);
       return false;
     }
@@ -127,7 +128,8 @@ final class AlgorandValidatorClient extends ChainValidators {
                       payer,
                       before.members().stream().filter(EpochOutlook.Member::isListed).count()));
     } catch (AlgodException.Rejected rejected) {
-      // A node's call may be ahead in the pool, and shows only once a block has it.
+      // A bridge node's call to end the epoch may be pending ahead of ours. Its effect is visible
+      // only once a block includes it, so wait before checking.
       reader.algod().waitForBlockAfter(reader.algod().status().lastRound() + 2);
       EpochOutlook after = outlook();
       if (after.epoch() == before.epoch() && after.obstacle().isEmpty()) {

@@ -92,8 +92,8 @@ final class ChainChurn implements AutoCloseable {
   }
 
   /**
-   * Ends the epoch if the registry allows it, and reports each new epoch that all other chains have
-   * adopted.
+   * Ends the epoch if the registry allows it, and reports each new epoch whose validator set all
+   * other chains' Inboxes have accepted.
    */
   void poll() throws IOException {
     validators.endEpoch();

@@ -14,8 +14,8 @@ import java.util.Optional;
 /** Changes the validators of one chain in a running network, whatever its family. */
 public abstract class ChainValidators implements AutoCloseable {
   /**
-   * The time allowed for an epoch to end, for all chains to adopt the next one, and for unbonding
-   * to complete.
+   * The time allowed for an epoch to end, for all other chains to accept the next validator set,
+   * and for unbonding to complete.
    */
   static final Duration TIMEOUT = Duration.ofMinutes(3);
 

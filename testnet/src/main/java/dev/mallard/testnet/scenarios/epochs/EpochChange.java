@@ -3,7 +3,8 @@ package dev.mallard.testnet.scenarios.epochs;
 import java.util.List;
 
 /**
- * The start of an epoch on one chain, and its adoption by the other chains.
+ * The start of an epoch on one chain, and its adoption by the other chains. A chain has adopted the
+ * epoch once its Inbox has accepted the new validator set.
  *
  * @param gas the gas used by the transaction that began the epoch; 0 on Algorand
  * @param changes descriptions of the validators that joined, left or changed their stake
@@ -24,7 +25,7 @@ public record EpochChange(
    */
   public record Adoption(long chain, long seconds, long gas) {}
 
-  /** Returns the seconds until every other chain had adopted the epoch. */
+  /** Returns the seconds until every other chain's Inbox had accepted the new validator set. */
   public long secondsUntilAdopted() {
     return takenUp.stream().mapToLong(Adoption::seconds).max().orElse(0);
   }

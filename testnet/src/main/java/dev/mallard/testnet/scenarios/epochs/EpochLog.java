@@ -9,7 +9,10 @@ import java.math.BigInteger;
 import java.util.Map;
 import java.util.Optional;
 
-/** One chain's record of its own epochs, and of the remote epochs that it has adopted. */
+/**
+ * One chain's record of its own epochs, and of the remote validator sets that its Inbox has
+ * accepted.
+ */
 interface EpochLog extends AutoCloseable {
   /** The block time of a transaction, and its gas; 0 on a chain without gas. */
   record Inclusion(long seconds, long gas) {}

@@ -47,7 +47,10 @@ public final class EpochRecords implements AutoCloseable {
     return local.newest();
   }
 
-  /** Returns the ids of the chains that have not yet adopted the given epoch. */
+  /**
+   * Returns the ids of the chains whose Inboxes have not yet accepted the given epoch's validator
+   * set.
+   */
   public List<Long> chainsBehind(long epoch) throws IOException {
     List<Long> behind = new ArrayList<>();
     for (RemoteChain other : others) {
@@ -58,7 +61,10 @@ public final class EpochRecords implements AutoCloseable {
     return behind;
   }
 
-  /** Reads the record of an epoch, which all other chains must already have adopted. */
+  /**
+   * Reads the record of an epoch, whose validator set all other chains' Inboxes must already have
+   * accepted.
+   */
   public EpochChange read(long epoch) throws IOException {
     EpochLog.Inclusion begun = local.begun(epoch);
     List<EpochChange.Adoption> adoptions = new ArrayList<>();

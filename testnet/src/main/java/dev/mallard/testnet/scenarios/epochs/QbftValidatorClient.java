@@ -24,7 +24,10 @@ import java.util.Set;
  * into or out of the chain's consensus.
  */
 final class QbftValidatorClient extends ValidatorClient {
-  /** The stake adapter needs blocks from three of the four validators that it has recorded. */
+  /**
+   * The fewest validators that must remain. The contract that tracks the chain's four validators
+   * accepts a new list only with blocks from three different proposers.
+   */
   private static final int VALIDATORS_MIN = 3;
 
   private final NetworkFolder folder;

@@ -187,7 +187,10 @@ final class EtcdCluster implements AutoCloseable {
     }
   }
 
-  /** Returns whether this cluster holds a consistent and recent revision of the other cluster. */
+  /**
+   * Returns whether this cluster, as the target of a mirror, holds a consistent and recent revision
+   * of the other cluster's keys.
+   */
   boolean isCopyOf(EtcdCluster other) throws IOException {
     Sharing sharing =
         new Sharing((EtcdLedger) ledgerClient.ledger(), ledgerClient, other.state().id());

@@ -26,10 +26,11 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
- * Benchmarks the mirror's throughput against etcd's own {@code make-mirror} and against a cluster
- * without a mirror, with values of 1 KB. Clients, members and bridge nodes share this machine. The
- * contenders take turns on the same clusters, in an order that rotates with each round. During the
- * other turns the bridge nodes share no keys and are suspended, which keeps their compiled code.
+ * Benchmarks the throughput of Mallard's etcd mirror against etcd's own {@code make-mirror} and
+ * against a cluster without a mirror, with values of 1 KB. Clients, members and bridge nodes share
+ * this machine. The three contenders take turns on the same clusters, in an order that rotates with
+ * each round. During the other contenders' turns, the bridge nodes replicate no keys. They are
+ * suspended and not stopped, so that they keep their JIT-compiled code.
  */
 public final class MirrorBench extends TwoClusterScenario {
   private static final int VALUE_BYTES = 1_000;
@@ -93,7 +94,10 @@ public final class MirrorBench extends TwoClusterScenario {
    */
   private record Sample(double rate, double walBytes, double nodeCores) {}
 
-  /** One measurement of each contender under each load. */
+  /**
+   * One round of the benchmark: a measurement of each contender (Mallard, {@code make-mirror} and
+   * no mirror) under each load.
+   */
   private record Round(Map<Contender, Map<Load, Sample>> samples) {
     Sample of(Contender contender, Load load) {
       return Objects.requireNonNull(samples.getOrDefault(contender, Map.of()).get(load));
@@ -189,7 +193,10 @@ public final class MirrorBench extends TwoClusterScenario {
     report.figure(name, spread.median(), spread.min(), spread.max(), unit);
   }
 
-  /** Starts a contender, measures it under each load, stops it and erases its keys. */
+  /**
+   * Starts a contender (Mallard, {@code make-mirror} or no mirror), measures it under each load,
+   * stops it and erases its keys.
+   */
   private Map<Load, Sample> measure(String phase, Contender contender, Duration time)
       throws IOException {
     if (contender != Contender.MALLARD) {
@@ -246,7 +253,10 @@ public final class MirrorBench extends TwoClusterScenario {
     network.await("the end of the snapshot", () -> copy.isCopyOf(primary));
   }
 
-  /** Suspends or resumes all bridge nodes. Even idle nodes would slow a baseline. */
+  /**
+   * Suspends or resumes all bridge nodes. Even idle nodes would slow the measurements that do not
+   * use Mallard.
+   */
   private void setNodesPaused(boolean isPaused) throws IOException {
     for (EtcdCluster cluster : List.of(primary, copy)) {
       for (int machine : cluster.machines()) {
@@ -269,7 +279,8 @@ public final class MirrorBench extends TwoClusterScenario {
     for (EtcdClient etcd : clusters) {
       etcd.commit(new Transaction().delete(KeyRange.below(Key.of(prefix))));
     }
-    // A compaction mostly sleeps between its steps, so both run at once.
+    // A compaction mostly sleeps between its steps, so the two clusters are compacted at the same
+    // time.
     FutureTask<Boolean> ofCopy =
         new FutureTask<>(() -> {
           copy.client().compact(copy.revision());

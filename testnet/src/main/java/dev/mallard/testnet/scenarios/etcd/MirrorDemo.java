@@ -214,7 +214,8 @@ public final class MirrorDemo extends TwoClusterScenario {
   /**
    * Checks that the copy's history equals the primary's, up to the last write that was mirrored
    * before the primary was killed. The copy's last two writes are ignored, because they were not
-   * mirrored: the promotion attached a key to its lease, and then a client wrote a key.
+   * mirrored: making the copy the new primary attached a key to its lease, and then a client wrote
+   * a key.
    */
   private void checkHistories(long primaryFrom, long copyFrom) throws IOException {
     view.onStep("restarting the primary's members from their disks, and comparing both histories");

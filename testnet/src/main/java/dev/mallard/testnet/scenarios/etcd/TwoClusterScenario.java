@@ -75,7 +75,7 @@ public abstract class TwoClusterScenario {
     report.note("Nodes: " + JvmOptions.ofNode(JavaCommand.INSTALLED).describe());
   }
 
-  /** Ends the sharing of keys on both clusters. */
+  /** Stops the replication of etcd keys between the two clusters, on both sides. */
   void unshare() throws IOException {
     for (EtcdCluster cluster : List.of(primary, copy)) {
       CommandResult.mallard("ledger", "unshare", cluster.ledger(), "--accept=unpromoted-copy")

@@ -5,7 +5,7 @@ package dev.mallard.testnet.scenarios.demo.evidence;
  *
  * @param count the number of bundles built
  * @param crossings the number of scheduled first transmissions to the other chain
- * @param resends the number of transmissions in resend rounds
+ * @param resends the number of repeated transmissions, of bundles that seemed lost
  */
 public record BundleCounts(long count, long crossings, long resends) {
   /** Counters that are all zero. */

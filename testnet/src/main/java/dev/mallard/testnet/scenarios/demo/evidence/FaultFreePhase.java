@@ -5,10 +5,11 @@ import java.util.Optional;
 /**
  * The observations of the phase in which the demo injects no fault.
  *
- * @param starvation the worst starvation of a node, if the machine was overloaded
+ * @param starvation the worst case of a node being starved of CPU time, if the machine was
+ *     overloaded
  */
 public record FaultFreePhase(BundleCounts counts, Optional<Starvation> starvation) {
-  /** Creates a phase in which no node was starved. */
+  /** Creates a phase in which no node was starved of CPU time. */
   public FaultFreePhase(BundleCounts counts) {
     this(counts, Optional.empty());
   }

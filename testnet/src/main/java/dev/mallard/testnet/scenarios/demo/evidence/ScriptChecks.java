@@ -8,7 +8,10 @@ import java.util.Locale;
 public final class ScriptChecks {
   private ScriptChecks() {}
 
-  /** Checks that no bundle crossed twice, unless a starved node explains it. */
+  /**
+   * Checks that each bundle was sent to the other chain exactly once. Resends are tolerated if the
+   * machine starved a node of CPU time.
+   */
   public static Check crossedOnce(FaultFreePhase phase) {
     BundleCounts counts = phase.counts();
     String figures =
@@ -19,7 +22,8 @@ public final class ScriptChecks {
             counts.crossings(),
             counts.resends());
     boolean held = counts.isParsimonious() && counts.count() > 0;
-    // A resend can replace a starved node's first transmission, but nothing repeats a first one.
+    // A node that lacks CPU time may miss a bundle's first transmission, and a resend then replaces
+    // it. An overload cannot explain more first transmissions than bundles.
     boolean differsOnlyByResends =
         counts.count() > 0
             && counts.crossings() <= counts.count()

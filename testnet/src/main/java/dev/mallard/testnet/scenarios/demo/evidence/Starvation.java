@@ -8,7 +8,7 @@ import java.util.Locale;
  * such a node is faulty.
  */
 public record Starvation(String node, Duration waited, Duration period) {
-  /** Describes it for a report. */
+  /** Describes the node's wait for a processor, for a report. */
   public String describe() {
     return String.format(
         Locale.ROOT,

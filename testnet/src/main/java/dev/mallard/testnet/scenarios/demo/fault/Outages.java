@@ -43,8 +43,8 @@ public final class Outages {
 
   /**
    * On each chain, kills the bridge node of the largest validator whose stake is at most {@code u},
-   * if there is one. If that validator has its own chain node, it is killed too, and on Algorand
-   * one algod.
+   * if there is one. If that validator has its own chain node, that is killed too. On Algorand, one
+   * algod is killed too.
    */
   public void killValidators() throws IOException {
     for (int side = 0; side < network.state().sides().size(); side++) {
@@ -135,7 +135,8 @@ public final class Outages {
   }
 
   /**
-   * Extends the period with faults by one that the demo has not caused, and that lasted until now.
+   * Extends the period with faults to cover a fault that the demo did not inject, such as an
+   * overloaded machine. That fault lasted from {@code start} until this call.
    */
   public void addFaultSince(Instant start) {
     window = new FaultWindow(firstFaultSeconds(start.getEpochSecond()), nowSeconds());

@@ -196,8 +196,8 @@ public final class ValidatorRotation {
   }
 
   /**
-   * Waits until all other chains have adopted the newest epoch, and returns the records of every
-   * epoch but the first.
+   * Waits until the Inboxes of all other chains trust the newest epoch's validator set, and returns
+   * the records of every epoch but the first.
    */
   private List<EpochChange> epochs() throws IOException {
     List<EpochChange> epochs = new ArrayList<>();

@@ -17,12 +17,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Runs commands on a local network, and finds the validators that can forge. */
+/**
+ * Runs commands on a local network, and selects validators that together have enough stake to forge
+ * a certificate.
+ */
 record DemoNetwork(LocalNetwork network) {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final Duration POLL = Duration.ofMillis(500);
 
-  /** Opens a chain, as its file describes it now. */
+  /** Opens a chain's contracts, at the addresses that its chain file currently lists. */
   EvmDeployment open(Chains chains, int side) throws IOException {
     return EvmDeployment.in(chains, ChainFile.read(network.folder().chainFile(id(side))));
   }
@@ -66,7 +69,10 @@ record DemoNetwork(LocalNetwork network) {
     return network.state().side(chain.id().value()).nodes();
   }
 
-  /** Runs a sending command that must succeed. Its words are separated by spaces. */
+  /**
+   * Runs a {@code mallard} command that sends transactions with the given key, and throws if it
+   * fails. {@code command} holds the arguments, separated by spaces.
+   */
   void mallard(String command, Path key) throws IOException {
     Stream<String> options = Stream.of("--yes", "--key=" + key, "--dir=" + network.folder().root());
     CommandResult.mallard(Stream.concat(Stream.of(command.split(" ", -1)), options).toArray())

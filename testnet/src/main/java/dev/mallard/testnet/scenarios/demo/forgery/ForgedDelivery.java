@@ -29,22 +29,34 @@ import org.apache.tuweni.bytes.Bytes32;
  */
 public record ForgedDelivery(
     EvmDeployment source, EvmDeployment destination, List<BridgeKey> keys) {
-  /** The recipient. It sends no transaction, so its balance is the bridge's loss. */
+  /**
+   * The recipient of the forged transfers. It sends no transaction, so its balance equals the
+   * bridge's loss.
+   */
   public static final BridgeAddress THIEF =
       BridgeAddress.fromHex("0x00000000000000000000000000000000000f0e0d");
 
   private static final long GAS_LIMIT = 600_000;
 
-  /** The contract in whose name a transfer is forged, and its peer on the destination. */
+  /**
+   * The source contract in whose name a transfer is forged, and its counterpart on the destination
+   * chain.
+   */
   record Sender(BridgeAddress address, BridgeAddress peer) {}
 
-  /** Returns the Inbox's call data for one payout of its chain's native token for each amount. */
+  /**
+   * Returns the call data of a delivery to the Inbox with one forged transfer for each amount. The
+   * transfers pay out the destination chain's native token.
+   */
   public String callData(List<BigInteger> amounts) throws IOException {
     Sender bridges = new Sender(source.file().bridge(), destination.file().bridge());
     return callData(bridges, new TokenId(destination.id(), BridgeAddress.ZERO), amounts);
   }
 
-  /** Returns the Inbox's call data for one transfer of a token for each amount. */
+  /**
+   * Returns the call data of a delivery to the Inbox with one forged transfer of the given token
+   * for each amount.
+   */
   String callData(Sender sender, TokenId token, List<BigInteger> amounts) throws IOException {
     StreamId stream = new StreamId(source.id(), destination.id());
     BundleEnd last = destination.pin(source.id(), Snapshot.Scope.STREAMS).readAccepted();

@@ -32,8 +32,9 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Over two thirds of the second chain's stake forge a payout of the first chain's whole escrow. A
- * watcher pauses, the council cancels, and the signers are slashed.
+ * A demo in which validators with over 2/3 of the second chain's stake forge a payout of the first
+ * chain's whole escrow. A watcher pauses payouts, the first chain's validators vote to cancel the
+ * payout that the rate limit has delayed, and the signers of the forgery are slashed.
  */
 public final class ForgeryDemo {
   private static final BigInteger TOKEN = BigInteger.TEN.pow(18);
@@ -129,7 +130,10 @@ public final class ForgeryDemo {
                 .equals(source.outbox().stream(origin.id())));
   }
 
-  /** Splits the escrow so that the limit pays as much as it can at once. Returns the block. */
+  /**
+   * Delivers two forged payouts that add up to the escrow. The first is as much as the rate limit
+   * pays without a delay. Returns the number of the delivery's block.
+   */
   private long forge(List<BridgeKey> forgers, BigInteger escrow) throws IOException {
     view.onStep(
         "over two thirds of the stake of "
@@ -221,7 +225,10 @@ public final class ForgeryDemo {
     report.check("the rest is back in escrow", escrow().add(loss).equals(escrow), amount(escrow()));
   }
 
-  /** Has the council propose, approve and execute a call on the origin chain. */
+  /**
+   * Has the validators of the token's origin chain propose, approve and execute an administrative
+   * call through their voting contract, the council.
+   */
   private void decide(String call) throws IOException {
     String at = " --at " + origin.id();
     int number = ++proposals;

@@ -35,19 +35,26 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An issuer's token goes around three chains over a token route, with a holder who has gas only on
- * the first. Then the second chain's validators forge a transfer, which the verifier never
- * confirms.
+ * A demo of a token route, the contracts with which an issuer moves its own token between chains. A
+ * holder who has gas only on the first of three chains sends tokens around all three. Then the
+ * second chain's validators forge a transfer. It is never paid, because the route's verifier, a
+ * watcher that checks each transfer on its source, does not confirm it.
  */
 public final class RouteDemo {
-  /** Lets the nodes release payouts, for which a new holder has no gas. */
+  /**
+   * The setting that lets bridge nodes send the transactions that release delayed payouts. A new
+   * holder has no gas to send them itself.
+   */
   public static final String NODE_SETTINGS = "[routine]\nrelease-budget = 1\n";
 
   private static final int CHAINS = 3;
   private static final int ISSUER = 0;
   private static final int VERIFIER = 2;
 
-  /** The whole tokens that go around, and those that stay on the second chain as a target. */
+  /**
+   * The number of whole tokens that the holder sends around the chains. {@link #DEPOSIT} more are
+   * moved to the second chain, so that the forgery has locked tokens to aim at.
+   */
   private static final int AMOUNT = 25;
 
   private static final int DEPOSIT = 1_000;
@@ -59,7 +66,7 @@ public final class RouteDemo {
   private final ValidatorKeys holder = ValidatorKeys.generate(new SecureRandom());
   private final List<End> ends = new ArrayList<>();
 
-  /** The route on one chain. */
+  /** The token route's contract and its token on one chain. */
   private record End(
       EvmDeployment chain, RouteContract route, BridgeAddress token, TokenMetadata unit) {
     BigInteger balance(BridgeAddress account) throws IOException {
@@ -160,7 +167,8 @@ public final class RouteDemo {
           later.chain().file().currency().balance(gas));
     }
     Path key = keyFile("holder", holder);
-    // The gas on the second chain must also pay for the purchase of gas on the third.
+    // Buy extra gas for the second chain, where the holder must also pay for the gas that it buys
+    // for the third.
     hop(0, key, " --buy-gas=0.05");
     hop(1, key, " --buy-gas");
     hop(2, key, "");
@@ -171,7 +179,10 @@ public final class RouteDemo {
         first.unit().format(first.balance(account)));
   }
 
-  /** Sends the holder's tokens to the next chain, where a node releases them once confirmed. */
+  /**
+   * Sends the holder's tokens to the next chain, and waits for them. A bridge node releases the
+   * payout there once the token route's verifier has confirmed the transfer.
+   */
   private void hop(int side, Path key, String gasOption) throws IOException {
     End from = ends.get(side);
     End to = ends.get((side + 1) % CHAINS);

@@ -19,9 +19,10 @@ import tools.jackson.databind.node.MissingNode;
 /** A {@code mallard watch} process, and a client of its status. */
 public record WatcherProcess(ChildProcess process, NodeApi api) implements AutoCloseable {
   /**
-   * Starts a watcher with its data below {@code folder}, through a launcher that takes the command.
+   * Starts a watcher with its data below {@code folder}.
    *
    * @param ownChains the files of the local chains whose RPC URLs the watcher is to use
+   * @param launcher starts a process with the given command line
    */
   public static WatcherProcess start(
       Path folder,
@@ -43,7 +44,10 @@ public record WatcherProcess(ChildProcess process, NodeApi api) implements AutoC
     return new WatcherProcess(launcher.apply(command), new NodeApi("http://127.0.0.1:" + port));
   }
 
-  /** Returns the options that make a watcher use the RPC in each of some local chains' files. */
+  /**
+   * Returns the {@code --rpc} options that make a watcher use the RPC URL in each of the given
+   * chain files.
+   */
   public static List<String> rpcOptions(List<Path> chainFiles) throws IOException {
     List<String> options = new ArrayList<>();
     for (Path file : chainFiles) {
@@ -53,7 +57,10 @@ public record WatcherProcess(ChildProcess process, NodeApi api) implements AutoC
     return options;
   }
 
-  /** Returns the status, or a missing node while the watcher does not respond. */
+  /**
+   * Returns the watcher's status as JSON, or Jackson's {@link MissingNode} while the watcher does
+   * not respond.
+   */
   public JsonNode status() {
     try {
       return api.read("/v1/watch");

@@ -59,7 +59,8 @@ public final class MessageBurst {
   }
 
   /**
-   * Sends so many messages in each direction, and waits until all are answered.
+   * Sends the given number of messages in each direction, and waits until the sender has been told
+   * the outcome of each.
    *
    * @param isSimultaneous whether to load both directions at once, and not one after the other
    * @throws IOException if a message fails, or a step takes more than ten minutes

@@ -12,9 +12,9 @@ import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A message to send, with an answer requested.
+ * A message that the demo plans to send. It asks the bridge to report its outcome to the sender.
  *
- * @param number distinguishes its payload, by which it is found on the chains
+ * @param number makes the payload unique, so that the message can be found on the chains
  */
 public record MessageOrder(int number, Route route, Kind kind, Phase phase) {
   /** The case that a message demonstrates. */
@@ -40,8 +40,8 @@ public record MessageOrder(int number, Route route, Kind kind, Phase phase) {
   }
 
   /**
-   * Returns the demo's messages between two chains, sorted by phase. Those that must fail come
-   * first, so that the others overtake them.
+   * Returns the demo's messages between two chains, sorted by phase. The messages that must fail
+   * are sent first, so that later messages overtake them.
    *
    * @param accepted the number of messages that must be executed
    */

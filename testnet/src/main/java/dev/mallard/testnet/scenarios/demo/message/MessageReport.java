@@ -31,12 +31,16 @@ record MessageReport(
     ScriptEvidence script,
     List<Check> checks)
     implements Report {
-  /** A message, with the rounds from its finality on the source to its outcome. */
+  /**
+   * One message in the report, with the number of Algorand rounds from its finality on the source
+   * to its outcome.
+   */
   record Row(
       String id, String what, String phase, String outcome, String answer, Optional<Long> rounds) {}
 
   /**
-   * The rounds from finality to execution, of a stream's messages that were sent without faults.
+   * The latency from finality to execution, in Algorand rounds, of a stream's messages that were
+   * sent without faults.
    */
   record Latency(String stream, int samples, long p50, long max) {}
 

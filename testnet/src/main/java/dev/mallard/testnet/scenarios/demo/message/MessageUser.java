@@ -37,10 +37,13 @@ interface MessageUser extends AutoCloseable {
   /** Returns the address on this chain to which a message of the given kind goes. */
   BridgeAddress recipient(MessageOrder.Kind kind);
 
-  /** Submits a message that asks for an answer, without waiting for its block. */
+  /**
+   * Submits a message that asks the bridge to report its outcome to the sender. Does not wait for
+   * the message's block.
+   */
   void send(BridgeAddress recipient, Bytes payload) throws IOException;
 
-  /** Prepares the same account for token transfers. */
+  /** Prepares this user's account for token transfers. */
   TokenHolder openHolder() throws IOException;
 
   /** Reads what has happened since this user was created. */

@@ -59,7 +59,7 @@ public final class MessageWorkload implements Workload {
       try {
         clock.sample(exchange.users());
       } catch (IOException halted) {
-        // A halted chain produces no block that needs a date.
+        // The chain is halted, so it has no new block whose time the clock would have to record.
       }
       LockSupport.parkNanos(SAMPLE_INTERVAL.toNanos());
     }

@@ -8,15 +8,15 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * Dates the blocks of a network's two chains in rounds of one of them, which is an Algorand chain.
- * Thread-safe.
+ * Measures time in Algorand rounds on a network of two chains, of which one is Algorand. It records
+ * the round in which each block of the other chain appeared and became final. Thread-safe.
  */
 final class RoundClock {
   private final int algorand;
 
   /**
-   * For each observed head of the other chain, the Algorand round that was the newest when it was
-   * first seen.
+   * Maps each observed head of the other chain to the Algorand round that was the newest when that
+   * head was first seen.
    */
   private final NavigableMap<Long, Long> produced = new ConcurrentSkipListMap<>();
 
@@ -37,8 +37,8 @@ final class RoundClock {
   }
 
   /**
-   * Returns the rounds from a message's finality on its source to its outcome, or empty if either
-   * was not seen.
+   * Returns the number of Algorand rounds from a message's finality on its source to its outcome,
+   * or empty if either was not seen.
    */
   Optional<Long> latency(Trace trace) {
     if (trace.sent().isEmpty() || trace.outcomes().isEmpty()) {

@@ -16,7 +16,10 @@ import tools.jackson.databind.JsonNode;
 public final class StageTimes {
   private final Map<String, Map<Stage, Long>> times = new HashMap<>();
 
-  /** Used only for stages that no node observed, because a block's time counts whole seconds. */
+  /**
+   * The stage times that come from block timestamps. These count only whole seconds, so they are
+   * used only for stages that no node timed with its own clock.
+   */
   private final Map<String, Map<Stage, Long>> blockTimes = new HashMap<>();
 
   /** Reads the stage times of the messages that the monitored nodes list in their REST APIs. */

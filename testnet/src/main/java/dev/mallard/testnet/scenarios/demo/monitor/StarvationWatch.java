@@ -13,15 +13,21 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Notices nodes that the machine starves, from the time that Linux says each thread has waited for
- * a processor. A node that is slow for another reason, such as a lock or a sleep, does not count.
- * On other systems it notices nothing.
+ * Detects nodes that an overloaded machine starves of CPU time, from the time that Linux says each
+ * thread has waited for a processor. A node that is slow for another reason, such as a lock or a
+ * sleep, does not count. On other systems it detects nothing.
  */
 public final class StarvationWatch implements AutoCloseable {
-  /** The default of {@code c3b.loss-timeout-millis-min}: a shorter delay causes no resend. */
+  /**
+   * The time between samples. It equals the default of {@code c3b.loss-timeout-millis-min}, because
+   * a node that is delayed for less causes no resend.
+   */
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
-  /** The part of a period that a starved thread has waited. */
+  /**
+   * The share of a sampling period that a thread must have waited for a processor to count as
+   * starved.
+   */
   private static final double WAITING_SHARE_MIN = 0.8;
 
   private final Map<String, Path> processes;
@@ -44,7 +50,10 @@ public final class StarvationWatch implements AutoCloseable {
     return watch;
   }
 
-  /** Returns the starvation with the longest wait so far. */
+  /**
+   * Returns the case so far in which a thread waited longest for a processor, or empty if no node
+   * was starved.
+   */
   public synchronized Optional<Starvation> worst() {
     return worst;
   }
@@ -68,14 +77,18 @@ public final class StarvationWatch implements AutoCloseable {
     }
   }
 
-  /** Compares each thread's wait with that of the previous sample, which is {@code period} old. */
+  /**
+   * Measures how long each thread has waited for a processor since the previous sample, which was
+   * taken {@code period} ago.
+   */
   synchronized void sample(Duration period) {
     Map<Path, Long> current = new HashMap<>();
     processes.forEach((node, process) ->
         readThreads(process)
             .forEach((thread, nanos) -> {
               current.put(thread, nanos);
-              // Linux adds a wait when it ends, so it may have begun before this period.
+              // Linux counts a wait only when it ends, so the wait may have begun before this
+              // period. It is therefore capped at the period's length.
               long waited =
                   Math.min(nanos - waitedNanos.getOrDefault(thread, nanos), period.toNanos());
               note(new Starvation(node, Duration.ofNanos(waited), period));
@@ -103,7 +116,10 @@ public final class StarvationWatch implements AutoCloseable {
     }
   }
 
-  /** The file holds the nanoseconds on a processor, those in a run queue, and a count. */
+  /**
+   * Returns the nanoseconds that a thread has waited for a processor. Its {@code schedstat} file
+   * holds the nanoseconds on a processor, those in a run queue, and a count.
+   */
   private static Optional<Long> readWait(Path thread) {
     try {
       String[] fields = Files.readString(thread.resolve("schedstat")).split(" ", -1);

@@ -40,7 +40,10 @@ public final class AlgorandHolder implements TokenHolder {
   private final long receiverFunds;
   private long nonce;
 
-  /** Funds the receiver, and opts both accounts in to all registered assets. */
+  /**
+   * Funds the account that receives returned and refunded tokens, and opts that account and the
+   * user's in to all registered assets.
+   */
   public AlgorandHolder(Side side, RsmId remote) throws IOException {
     BridgeReader reader = AlgodChain.reader(side);
     this.user = new AlgorandSender(reader);
@@ -82,7 +85,8 @@ public final class AlgorandHolder implements TokenHolder {
   }
 
   /**
-   * The unpayable account is empty: it has not opted in, and a return is below its minimum balance.
+   * Returns a recipient's address. {@code UNPAYABLE} is an empty account. It has opted in to no
+   * asset, and the ALGO that the demo sends it is below Algorand's minimum balance.
    */
   @Override
   public Bytes address(Recipient recipient) {

@@ -17,20 +17,23 @@ import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.bytes.Bytes32;
 
-/** Sends the demo's tokens on an EVM chain whose other side is Algorand. */
+/** Sends the demo's tokens on an EVM chain that is connected to an Algorand chain. */
 public final class EvmHolder implements TokenHolder {
   private static final String RECEIVER = "0x" + "4e".repeat(20);
   private static final long GAS = 900_000;
   private static final int DECIMALS = 18;
 
-  /** The least gas of a transfer with data, which holds the recipient's account ([AVM-7]). */
+  /**
+   * The minimum gas limit of a transfer that carries data. Every transfer to Algorand carries data:
+   * the recipient's 32-byte account ([AVM-7]).
+   */
   private static final BigInteger CALL_GAS = BigInteger.valueOf(20_000);
 
   private final ChainUser user;
   private final NetworkState.Contracts contracts;
   private final RsmId remote;
 
-  /** Approves the test token. */
+  /** Gives the TokenBridge an ERC-20 approval for the user's test tokens. */
   public EvmHolder(ChainUser user, RsmId remote) throws IOException {
     this.user = user;
     this.contracts = user.side().deployed();
@@ -66,7 +69,8 @@ public final class EvmHolder implements TokenHolder {
 
   @Override
   public void send(Origin token, BigInteger amount, Bytes recipient) throws IOException {
-    // The change would go to the receiver, so the fee is exact.
+    // Pay the exact fee. Any excess would be refunded to the RECEIVER account, whose balance the
+    // demo checks.
     BigInteger destination = BigInteger.valueOf(remote.value());
     BigInteger fee =
         callView(user.bridge().quote(destination, CALL_GAS, BigInteger.valueOf(recipient.size())));

@@ -13,10 +13,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * A token's balances on both chains after all transfers, in whole tokens.
+ * A token's balances on both chains after all transfers, in whole tokens. The receiver is the
+ * account that gets all refunds, and all tokens that are sent back to their origin chain.
  *
- * @param returned the receiver's balance on the origin chain: returns, and refunds of deposits
- * @param refunded the receiver's balance of the wrapped token: refunds of returns
+ * @param returned the receiver's balance on the origin chain: tokens sent back, and refunds of
+ *     failed transfers from that chain
+ * @param refunded the receiver's balance of the wrapped token: refunds of failed transfers back to
+ *     the origin chain
  */
 public record TokenBalance(
     String token, BigDecimal escrow, BigDecimal wrapped, BigDecimal returned, BigDecimal refunded) {

@@ -8,7 +8,8 @@ import org.apache.tuweni.bytes.Bytes;
 
 /**
  * The test user's tokens on one of two chains. Amounts are in the origin chain's smallest unit.
- * Returns and refunds go to a second account, the receiver, whose balance no fee changes.
+ * Refunds, and tokens that are sent back to their origin chain, go to a second account, the
+ * receiver. It pays no fees, so only those payments change its balance.
  */
 public interface TokenHolder {
   /** The accounts to which the demo sends. */
@@ -25,13 +26,13 @@ public interface TokenHolder {
   /** Returns this chain's native token and its test token. */
   List<Token> originals() throws IOException;
 
-  /** Returns an account's 20 or 32 bytes. */
+  /** Returns a recipient's address: 20 bytes on an EVM chain, and 32 on Algorand. */
   Bytes address(Recipient recipient);
 
   /** Submits a transfer without waiting for its block. It does not read the other chain. */
   void send(Origin token, BigInteger amount, Bytes recipient) throws IOException;
 
-  /** Returns what the receiver has got of a token. */
+  /** Returns the amount of a token that the {@link Recipient#RECEIVER} account has received. */
   BigInteger received(Origin token) throws IOException;
 
   /**

@@ -12,16 +12,17 @@ import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A transfer to send.
+ * A transfer that the demo plans to send.
  *
- * @param home the place of the token's origin chain in the network, 0 or 1
- * @param number distinguishes its amount, by which it is found on the chains
+ * @param home the index of the token's origin chain in the network, 0 or 1
+ * @param number makes the amount unique, so that the transfer can be found on the chains
  */
 public record TokenOrder(
     int number, Token token, int home, boolean isReturn, boolean mustFail, Phase phase) {
   /**
-   * Returns the demo's transfers, given each chain's tokens. Each token is deposited in every
-   * phase, and returns in every later one. One more transfer each way must fail.
+   * Returns the demo's transfers, given each chain's tokens. Each token is sent from its origin
+   * chain in every phase, and back in every phase but the first, except from a halted chain. Each
+   * token also has one transfer in each direction that must fail.
    */
   public static List<TokenOrder> ofDemo(List<List<Token>> originals) {
     List<TokenOrder> orders = new ArrayList<>();
@@ -45,14 +46,14 @@ public record TokenOrder(
     return orders;
   }
 
-  /** Returns the place of the source chain in the network. */
+  /** Returns the index of the source chain in the network. */
   public int from() {
     return isReturn ? 1 - home : home;
   }
 
   /**
-   * Returns about 1 token for a deposit and 0.01 for a return, so the first deposit covers all
-   * returns.
+   * Returns about 1 token for a transfer from the origin chain, and 0.01 for a transfer back. The
+   * first transfer thus provides enough wrapped tokens for all transfers back.
    */
   BigInteger amount() {
     return BigInteger.valueOf((isReturn ? 100L : 10_000L) + number)

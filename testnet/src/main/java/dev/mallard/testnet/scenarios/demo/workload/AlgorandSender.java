@@ -13,7 +13,7 @@ import java.util.List;
 
 /** The test user's account on an Algorand chain of a local network. */
 public record AlgorandSender(BridgeReader chain, Signer account) {
-  /** A payment for a message or a transfer, of which the excess returns. */
+  /** The amount that is paid towards the fee of a message or a transfer. The excess is refunded. */
   public static final long FEE_MAX = 10_000 * AlgodChain.ALGO;
 
   private static final int ATTEMPTS_MAX = 5;
@@ -22,7 +22,7 @@ public record AlgorandSender(BridgeReader chain, Signer account) {
     this(chain, AlgodChain.testAccount(NetworkPlan.USER));
   }
 
-  /** Submits a group without waiting for its block. */
+  /** Submits an Algorand transaction group without waiting for its block. */
   public void submit(List<Transaction> calls) throws IOException {
     Algod algod = chain.algod();
     for (int attempt = 1; ; attempt++) {
@@ -37,7 +37,8 @@ public record AlgorandSender(BridgeReader chain, Signer account) {
                   + chain.apps().explain(algod, String.valueOf(rejected.getMessage())),
               rejected);
         }
-        // The plan ignores the pool, whose messages can change what this one needs.
+        // The group was planned without the pending transactions, whose messages can change what
+        // this group needs. Plan it again after the next block.
         algod.waitForBlockAfter(algod.status().lastRound());
       }
     }

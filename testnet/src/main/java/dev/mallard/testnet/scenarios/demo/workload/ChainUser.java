@@ -81,8 +81,9 @@ public final class ChainUser implements AutoCloseable {
   }
 
   /**
-   * Scales a gas limit that suffices under Prague's rules by this chain's price of storage. The
-   * chain cannot estimate the user's transactions, because they depend on others still in the pool.
+   * Adapts a gas limit that suffices under Ethereum's Prague fork to this chain's price of storage.
+   * Fixed limits are needed because the chain cannot estimate the user's transactions, which depend
+   * on others that are still pending.
    */
   public long gasLimit(long underPrague) {
     return stateGas.reprice(underPrague);
@@ -139,7 +140,10 @@ public final class ChainUser implements AutoCloseable {
     return chain.deploy(wallet, RECORDER, List.of());
   }
 
-  /** Returns a recorder's logs from the given block on. The data of each is a payload. */
+  /**
+   * Returns the logs of a contract from {@link #deployRecorder}, from the given block on. The data
+   * of each log is a message's payload.
+   */
   public List<Log> recorded(String recorder, long fromBlock) throws IOException {
     return chain.logs(recorder, "0x" + "00".repeat(32), fromBlock);
   }
@@ -149,7 +153,7 @@ public final class ChainUser implements AutoCloseable {
     return chain.logs(side.deployed().inbox(), event, 0);
   }
 
-  /** Returns the epoch of the validator set that the Inbox adopted most recently. */
+  /** Returns the epoch of the newest remote validator set that the Inbox has accepted. */
   public long trustedEpoch() throws IOException {
     return Inbox.getTableTakenUpEventFromLog(inboxLogs(Inbox.TABLETAKENUP_EVENT).getLast())
         .epoch

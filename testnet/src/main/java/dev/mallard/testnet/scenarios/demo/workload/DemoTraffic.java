@@ -89,7 +89,10 @@ public final class DemoTraffic {
     return orders;
   }
 
-  /** Returns the phase in which the item with the given index is sent, of so many in all. */
+  /**
+   * Returns the demo phase in which the transfer or message with the given index is sent, if {@code
+   * count} are sent in all.
+   */
   public static Phase phase(int index, int count) {
     return PhaseBoundaries.of(count).phase(index);
   }

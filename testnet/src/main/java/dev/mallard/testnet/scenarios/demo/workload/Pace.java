@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 
 /**
- * The steady rate at which a workload sends.
+ * The steady rate at which a workload sends its items, which are transfers or messages.
  *
  * @param intervalMin the shortest interval between two items, which spreads them over several
  *     blocks

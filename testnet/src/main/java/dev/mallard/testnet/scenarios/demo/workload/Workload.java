@@ -15,11 +15,11 @@ public interface Workload extends AutoCloseable {
   /** Returns the states in which an item is settled, such as "executed or refunded". */
   String settledStates();
 
-  /** Prepares a phase, and returns how many items it has. */
+  /** Prepares a phase of the demo, and returns how many transfers or messages it sends. */
   int begin(Phase phase) throws IOException;
 
   /**
-   * Sends the next items.
+   * Sends the next {@code count} transfers or messages.
    *
    * @param period the time over which they are spread; zero for the normal rate
    * @param between updates the display
@@ -29,7 +29,10 @@ public interface Workload extends AutoCloseable {
   /** Reads what has happened on the chains. All chains must be running. */
   void refresh() throws IOException;
 
-  /** Returns whether every item sent was settled at the last refresh. */
+  /**
+   * Returns whether every transfer or message that was sent had reached a final state at the last
+   * refresh.
+   */
   boolean isSettled();
 
   /** Returns whether every entry of every stream has its outcome, receipts included. */
