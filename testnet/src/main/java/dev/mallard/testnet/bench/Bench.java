@@ -34,12 +34,17 @@ public final class Bench {
 
   private static final int WARM_UP_REPLICAS = 4;
 
-  /** The warm-up runs of a short plan: one with large messages and one with small. */
+  /**
+   * The most warm-up runs of a protocol in a shortened benchmark: one with large messages and one
+   * with small.
+   */
   private static final int SHORT_WARM_UPS = 2;
 
   private static final String CHAINS_ROUND = "two real chains, round ";
 
-  /** The share of the time below which the JIT compiler counts as idle. */
+  /**
+   * The JIT compiler counts as idle if it works for less than this share of a measurement's time.
+   */
   private static final double COMPILER_IDLE = 0.15;
 
   private final BenchPlan plan;
@@ -56,13 +61,13 @@ public final class Bench {
     void save(BenchReport report) throws IOException;
   }
 
-  /** Measures one round on real chains. */
+  /** Takes one repetition (round) of the measurement with real nodes between real chains. */
   @FunctionalInterface
   public interface Chains {
     BenchReport.RealPath measure(boolean includesLatency) throws IOException;
   }
 
-  /** Starts a meter for clusters of one size. */
+  /** Starts a {@link Meter}, which takes the measurements for clusters of one size. */
   @FunctionalInterface
   interface Meters {
     Meter start(int replicas) throws IOException;
@@ -160,8 +165,8 @@ public final class Bench {
   }
 
   /**
-   * Removes and measures tasks. A failure may leave threads running, so the remaining tasks then
-   * need a new JVM.
+   * Measures tasks and removes them from the queue, until it is empty or a task fails. A failure
+   * may leave threads running, so the remaining tasks then need a new JVM.
    */
   private void measureUntilFailure(Meter meter, Deque<BenchPlan.Task> tasks)
       throws IOException, InterruptedException {
@@ -184,7 +189,8 @@ public final class Bench {
           results.onRetried(task.name() + ": ");
         }
       } catch (IOException failed) {
-        // A timeout and a new warm-up take minutes, so later rounds are left to --resume.
+        // Skip the repetitions of this measurement, and those that depend on it. Each further
+        // timeout and new warm-up would take minutes, so they are left to --resume.
         tasks.removeIf(later -> later.cell().needs(cell));
         fail(task.name() + ": " + failed.getMessage());
         isSound = false;
@@ -195,9 +201,10 @@ public final class Bench {
   }
 
   /**
-   * Returns the runs that make about 30 s of load: with a node's high compile thresholds, the
-   * compiler can be idle before the code is optimized. A baseline is little more than the
-   * unencrypted transport, so it needs no minimum once that is warm.
+   * Returns the minimum number of warm-up runs, which make about 30 s of load. A minimum is needed
+   * because, with a node's high compile thresholds, the JIT compiler can be idle before the code is
+   * optimized. A baseline protocol runs little more than the unencrypted transport, so it needs no
+   * minimum once another protocol has warmed that transport up.
    */
   private static int warmUpsMin(Protocol protocol, Set<Protocol> warm) {
     if (protocol.isDirect()
@@ -208,9 +215,9 @@ public final class Bench {
   }
 
   /**
-   * Runs a protocol without counting until the JIT compiler is idle in two consecutive runs. The
-   * runs alternate between its largest messages and those that come next. Small clusters on
-   * loopback execute the code most often.
+   * Warms a protocol up with uncounted runs, until the JIT compiler is idle in two consecutive
+   * runs. The runs alternate between the protocol's largest message size and the size that is
+   * measured next. They use small clusters on loopback, which execute the code most often.
    */
   private void warmUp(Meter meter, Cell next, Collection<BenchPlan.Task> tasks, int runsMin)
       throws IOException, InterruptedException {

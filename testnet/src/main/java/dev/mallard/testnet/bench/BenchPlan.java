@@ -29,7 +29,8 @@ public final class BenchPlan {
   private final Set<Cell> headlines = new HashSet<>();
 
   /**
-   * Each cell's description. It identifies saved failures, so it does not depend on the selection.
+   * The description of each {@link Cell}. A resumed run finds its saved failures by these texts, so
+   * they do not depend on which experiments the user has selected.
    */
   private final Map<Cell, String> titles = new HashMap<>();
 
@@ -41,7 +42,9 @@ public final class BenchPlan {
       OptionalInt rounds,
       boolean skipsChains) {}
 
-  /** One measurement. Rounds are numbered from 1. */
+  /**
+   * One measurement. {@code round} says which repetition of the {@link Cell} it is, counted from 1.
+   */
   record Task(Cell cell, int round, String title) {
     String name() {
       return title + ", round " + round;
@@ -130,7 +133,10 @@ public final class BenchPlan {
     return isShort ? SHORT_TRANSFERS : ChainsRound.TRANSFERS;
   }
 
-  /** Returns the report's notes on what a short plan gives up. */
+  /**
+   * Returns the report's notes on the accuracy and the measurements that a shortened benchmark
+   * gives up.
+   */
   List<String> shortcuts() {
     List<String> notes = new ArrayList<>();
     if (isShort) {
@@ -184,9 +190,10 @@ public final class BenchPlan {
   }
 
   /**
-   * Returns the tasks for each cluster size. A round measures every cell once before the next round
-   * begins, and the loads of one protocol in succession. A single round of Kafka comes last, where
-   * its failure costs no other protocol a new warm-up.
+   * Returns the ordered tasks for each cluster size. Every {@link Cell} is measured once before any
+   * is repeated, and the loads of one protocol follow each other. Kafka comes last if it is
+   * measured only once, because a failure needs a new JVM, in which later protocols would have to
+   * warm up again.
    */
   Map<Integer, List<Task>> tasks() {
     Map<Integer, List<Task>> tasks = new TreeMap<>();

@@ -24,7 +24,7 @@ final class BenchWorker {
   /** The prefix that distinguishes a reading from the JVM's other output. */
   static final String READING = "reading ";
 
-  /** The argument that halves the samples of throughput on loopback. */
+  /** The command-line argument that halves the duration of throughput measurements on loopback. */
   static final String SHORT = "--short";
 
   static final JsonMapper JSON = JsonMapper.builder().build();
@@ -34,12 +34,18 @@ final class BenchWorker {
   private static final int MILLIS = 2_500;
   private static final int MILLIS_WHOLE_RUN = 10_000;
 
-  /** The duration on a limited network, where few messages arrive each second. */
+  /**
+   * The duration of a measurement on a network with limited bandwidth, where few messages arrive
+   * each second.
+   */
   private static final int MILLIS_SLOW = 20_000;
 
   private BenchWorker() {}
 
-  /** A cell in a form that JSON can carry, with the offered messages per second. */
+  /**
+   * A {@link Cell} to measure, in a form that JSON can carry, with the messages that the source
+   * offers per second.
+   */
   record Job(
       Cell.Kind kind,
       Protocol protocol,
@@ -136,8 +142,8 @@ final class BenchWorker {
       return SERIES_STEPS * SERIES_STEP_MILLIS;
     }
     if (job.scenario().network().isSlow()) {
-      // Mallard delivers in order, so in bursts. In a small cluster, the others deliver more
-      // evenly.
+      // Mallard delivers in order, so its messages arrive in bursts and need a long measurement. In
+      // a small cluster, the other protocols deliver more evenly, so half the time suffices.
       boolean isEven =
           !(job.protocol().contender() instanceof MallardContender) && job.stakes().size() <= 10;
       return isEven ? MILLIS_SLOW / 2 : MILLIS_SLOW;

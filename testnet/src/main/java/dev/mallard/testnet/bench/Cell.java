@@ -45,7 +45,10 @@ record Cell(Kind kind, Protocol protocol, BenchScenario scenario, Load load) {
     return at(Load.UNLIMITED);
   }
 
-  /** Returns whether this cell is the given one, or derives its offered load from it. */
+  /**
+   * Returns whether this cell equals {@code other}, or differs only by a later {@link Load}, whose
+   * rate is derived from the result of {@code other}.
+   */
   boolean needs(Cell other) {
     return at(other.load).equals(other) && load.compareTo(other.load) >= 0;
   }

@@ -34,8 +34,8 @@ record Experiment(
   private static final String NIC = "50mbit";
 
   /**
-   * Returns whether a cell of this experiment gives a headline figure, which is repeated by
-   * default.
+   * Returns whether a {@link Cell} of this experiment gives one of the benchmark's main figures.
+   * Those are measured several times by default.
    */
   boolean isHeadline(Cell cell) {
     return switch (topic) {

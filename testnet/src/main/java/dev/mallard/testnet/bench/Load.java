@@ -6,8 +6,9 @@ import java.util.OptionalDouble;
 import java.util.function.ToDoubleFunction;
 
 /**
- * The loads of the overload experiment, in the order of a round. A protocol that collapses is slow
- * with an unlimited source, so the probes search for a higher goodput at limited rates.
+ * The loads of the overload experiment, in the order in which they are measured. A protocol that
+ * collapses under overload is slow with an unlimited source. The {@code PROBE} loads therefore
+ * search for a higher goodput (rate of delivered messages) at limited rates.
  */
 enum Load {
   UNLIMITED(BenchSummary.UNLIMITED, 0),
@@ -17,12 +18,15 @@ enum Load {
   PROBE_4("probe 4 (2x)", 2),
   OVERLOAD(BenchSummary.TWICE_THE_CAPACITY, 2);
 
-  /** The factor by which a probe must raise the goodput for the search to continue. */
+  /**
+   * The factor by which a load must exceed the highest goodput so far, for the next {@code PROBE}
+   * load to be tried.
+   */
   private static final double GAIN_MIN = 1.05;
 
   private final String title;
 
-  /** The offered rate as a multiple of the round's highest goodput so far. */
+  /** The offered rate, as a multiple of the highest goodput at the earlier loads. */
   private final double factor;
 
   Load(String title, double factor) {
@@ -35,10 +39,11 @@ enum Load {
   }
 
   /**
-   * Returns the messages to offer each second: 0 for an unlimited source, and empty for a probe
-   * after the search has ended.
+   * Returns the messages to offer each second: 0 for an unlimited source, and empty for a {@code
+   * PROBE} load that is skipped because the goodput has stopped rising.
    *
-   * @param goodput the goodput at each earlier load of the round, or 0 if it was skipped
+   * @param goodput the goodput at each earlier load in this repetition of the experiment, or 0 if
+   *     that load was skipped
    */
   OptionalDouble offered(ToDoubleFunction<Load> goodput) {
     double peak = 0;

@@ -42,7 +42,11 @@ record Measurement(Contender contender, BenchScenario scenario, int millis, doub
    */
   private static final Duration ARRIVAL_TIMEOUT = Duration.ofMinutes(3);
 
-  /** Enough batches to average over, because a large message can span several. */
+  /**
+   * The number of batches over which the messages per batch are averaged, to convert the offered
+   * rate into batches per second. An average is needed because a large message can span several
+   * batches.
+   */
   private static final int RATE_BATCHES = 1_000_000;
 
   Measurement(Contender contender, BenchScenario scenario, int millis) {
@@ -160,8 +164,8 @@ record Measurement(Contender contender, BenchScenario scenario, int millis, doub
     Sample[] samples = new Sample[2];
     Optional<Traffic> traffic =
         afterWarmUp(run -> {
-          // Both samples follow an arrival, so that a window with few messages has no rounding
-          // error.
+          // Take both samples just after a delivery. Otherwise an interval with few deliveries
+          // would have a large rounding error.
           run.awaitMoreThan(run.delivered());
           samples[0] = run.sample();
           TimeUnit.MILLISECONDS.sleep(millis);
@@ -294,9 +298,9 @@ record Measurement(Contender contender, BenchScenario scenario, int millis, doub
   }
 
   /**
-   * Returns whether the run of a lossless protocol waits for every message that was sent. Mallard
-   * always does. On a limited network, a baseline's send queues take minutes to empty, which cannot
-   * change its throughput.
+   * Returns whether the run of a lossless protocol waits for every message that was sent. A run of
+   * Mallard always does. Other protocols do not on a limited network, where their send queues take
+   * minutes to empty, and waiting cannot change the measured throughput.
    */
   private boolean isDrained() {
     return contender instanceof MallardContender || !scenario.network().isSlow();

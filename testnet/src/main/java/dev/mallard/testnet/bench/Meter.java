@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** Takes measurements. */
+/** Measures one protocol at a time, under the conditions that a {@link Cell} describes. */
 interface Meter extends AutoCloseable {
   /**
    * The outcome of a measurement.

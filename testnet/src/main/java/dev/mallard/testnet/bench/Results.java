@@ -43,7 +43,8 @@ final class Results {
   }
 
   /**
-   * Adopts the measurements of a saved run. Its failures stand until {@link #onRetried}.
+   * Takes over the measurements of a saved run. Its failures stay in the report until {@link
+   * #onRetried} is called for them.
    *
    * @throws IllegalArgumentException if the results are not comparable, or saving would lose some
    */
@@ -74,7 +75,10 @@ final class Results {
     savedFailures.addAll(saved.failures());
   }
 
-  /** Records a success: the saved run's failures that start with the prefix become notes. */
+  /**
+   * Records that a measurement has succeeded. The saved run's failures of that measurement, whose
+   * texts start with {@code prefix}, are then reported only as notes.
+   */
   void onRetried(String prefix) {
     List<String> retried =
         savedFailures.stream().filter(failure -> failure.startsWith(prefix)).toList();
@@ -105,7 +109,10 @@ final class Results {
     return series.containsKey(task.cell()) || round(task.cell(), task.round()).isPresent();
   }
 
-  /** Returns the messages per second in a round, or 0 if they were not measured. */
+  /**
+   * Returns the delivered messages per second in the given repetition of a cell's measurement, or 0
+   * if it was not taken.
+   */
   double goodput(Cell cell, int number) {
     return round(cell, number).map(BenchReport.Round::messagesASecond).orElse(0.0);
   }
@@ -213,7 +220,8 @@ final class Results {
   private static BenchReport.Row row(
       Experiment.Step step, Contender contender, List<BenchReport.Round> measured) {
     Spread rate = Spread.of(measured, BenchReport.Round::messagesASecond);
-    // The bound applies only if every replica receives every byte.
+    // The limit that the bandwidth puts on throughput applies only if every replica receives every
+    // byte.
     double bound = contender.isLossless() ? step.scenario().network().boundMegabytes() : 0;
     return new BenchReport.Row(
         step.title(),

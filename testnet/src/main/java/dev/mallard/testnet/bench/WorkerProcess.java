@@ -27,7 +27,10 @@ import java.util.stream.Stream;
 
 /** A running {@link BenchWorker}, with a node's JVM options and the memory of all its replicas. */
 final class WorkerProcess implements Meter {
-  /** Longer than all waits of a measurement together, so it ends only a JVM that hangs. */
+  /**
+   * The longest wait for a measurement. It exceeds all of the worker's own timeouts together, so it
+   * expires only if the worker's JVM hangs.
+   */
   private static final Duration TIMEOUT = Duration.ofMinutes(15);
 
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
@@ -36,7 +39,10 @@ final class WorkerProcess implements Meter {
   private final TemporaryFolder temporary;
   private final Process process;
 
-  /** The worker's brokers and switches, which it cannot stop itself if it runs out of memory. */
+  /**
+   * The worker's child processes: Kafka brokers and virtual network switches. The worker cannot
+   * stop them itself if it runs out of memory.
+   */
   private final Set<ProcessHandle> descendants = ConcurrentHashMap.newKeySet();
 
   private volatile boolean isStopped;
@@ -121,7 +127,8 @@ final class WorkerProcess implements Meter {
     }
     descendants.forEach(ProcessHandle::destroyForcibly);
     Network.removeHostsOf(process.pid());
-    // A broker that is being killed may still write to its folder.
+    // The deletion is retried, because a Kafka broker that is being killed may still write to its
+    // folder.
     Await.retry(STOP_TIMEOUT, this::deleteWorkersFolders);
   }
 

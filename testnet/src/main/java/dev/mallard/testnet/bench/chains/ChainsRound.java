@@ -26,7 +26,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** One round of one program: starts a temporary network, measures it, and removes it. */
+/**
+ * One repetition (round) of the benchmark on real chains, for one build of Mallard. It starts a
+ * temporary network, measures it, and removes it.
+ */
 public final class ChainsRound {
   /** The transfers each way in a burst of full size. */
   public static final int TRANSFERS = 5_000;
@@ -42,13 +45,14 @@ public final class ChainsRound {
   private final Map<Figure, Double> figures = new EnumMap<>(Figure.class);
 
   /**
-   * What a round measures.
+   * What one repetition of the benchmark measures.
    *
    * @param stakes the validators of both chains, as for {@code --stakes}
-   * @param transfers the transfers each way in a burst, and in a window of sustained load
+   * @param transfers the transfers each way in a burst, and in one measured interval (window) of
+   *     sustained load
    * @param windowsMax the most windows of sustained load
    * @param includesLatency whether to time single transfers after the burst. That kills a node on
-   *     each side, so it excludes sustained load
+   *     each chain, so sustained load cannot be measured too
    */
   public record Settings(
       Set<Part> parts, String stakes, int transfers, int windowsMax, boolean includesLatency) {}
@@ -107,7 +111,8 @@ public final class ChainsRound {
   private void measureStarts(NodeProgram program) throws IOException {
     List<NetworkState.Node> all = network.state().nodes();
     put(Figure.FIRST_START_CPU, CpuSample.of(all).seconds() / all.size());
-    // A first start includes the wait for the other nodes. A restart beside running peers does not.
+    // Also measure a restart. The CPU time of a first start includes the wait for the other nodes,
+    // and that of a restart beside running peers does not.
     double seconds = 0;
     for (int side = 0; side < 2; side++) {
       int index = network.state().sides().get(side).nodes().size() - 1;

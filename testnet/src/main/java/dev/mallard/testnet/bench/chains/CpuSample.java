@@ -20,7 +20,10 @@ import java.util.Optional;
 record CpuSample(double seconds, Map<Path, Long> compilerTicks) {
   private static final double TICKS_A_SECOND = 100;
 
-  /** The numbers in proc(5) of the first field after the name, of utime and of cutime. */
+  /**
+   * The field numbers in {@code /proc/PID/stat}, as in proc(5), of the state (the first field after
+   * the name), {@code utime} and {@code cutime}.
+   */
   private static final int STATE = 3;
 
   private static final int UTIME = 14;
@@ -44,7 +47,8 @@ record CpuSample(double seconds, Map<Path, Long> compilerTicks) {
         throw new IOException(process.name() + " has exited:\n" + process.logTail());
       }
       Path folder = Path.of("/proc", Long.toString(process.pid()));
-      // A package's launcher runs other programs, such as cksum, before it becomes the JVM.
+      // Add the time of exited child processes. A release package's launcher script runs other
+      // programs, such as cksum, before it becomes the JVM.
       seconds += used + stat(folder).map(stat -> ticks(stat, CUTIME)).orElse(0L) / TICKS_A_SECOND;
       Path threads = folder.resolve("task");
       if (Files.isDirectory(threads)) {
@@ -83,7 +87,10 @@ record CpuSample(double seconds, Map<Path, Long> compilerTicks) {
     }
   }
 
-  /** Adds a field of user time and the field of system time that follows it. */
+  /**
+   * Returns the sum, in clock ticks, of the given user time field of a {@code stat} line and the
+   * system time field that follows it.
+   */
   private static long ticks(String stat, int field) {
     String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
     return Long.parseLong(fields[field - STATE]) + Long.parseLong(fields[field - STATE + 1]);

@@ -1,7 +1,8 @@
 package dev.mallard.testnet.bench.chains;
 
 /**
- * A number that a round on real chains can measure. Its name in lower case identifies it in JSON.
+ * A quantity that the benchmark on real chains can measure. Its name in lower case identifies it in
+ * JSON.
  */
 enum Figure {
   BURST_CPU("second burst: node CPU per transfer, ms"),

@@ -19,8 +19,8 @@ import org.web3j.utils.Numeric;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Hyperlane's warp routes and TypeScript relayer on two anvil chains. The network stops its
- * processes.
+ * The Hyperlane bridge, with which Mallard is compared: its token contracts (warp routes) and
+ * TypeScript relayer on two anvil chains. Its processes stop when the local network closes.
  */
 final class HyperlaneBridge implements LoadedBridge {
   private static final int OWNER_ACCOUNT = 0;
@@ -33,7 +33,10 @@ final class HyperlaneBridge implements LoadedBridge {
   private final List<Deployed> registry = new ArrayList<>();
   private final List<NetworkState.Running> relayers = new ArrayList<>();
 
-  /** The scripts' first argument. Its keys are anvil's publicly known test keys. */
+  /**
+   * The settings that the Hyperlane scripts get as their first argument. The keys are anvil's
+   * publicly known test keys.
+   */
   record Setup(
       String installation,
       String ownerKey,
@@ -67,7 +70,7 @@ final class HyperlaneBridge implements LoadedBridge {
       return bridge;
     }
     String tag = contender == PeerContender.HYPERLANE_FINALIZED ? "finalized" : "latest";
-    // Node uses one core, so each direction gets a process.
+    // A Node.js process uses only one core, so each direction gets its own relayer process.
     List<List<String>> modes =
         contender == PeerContender.HYPERLANE_SERIAL
             ? List.of(List.of("serial"))

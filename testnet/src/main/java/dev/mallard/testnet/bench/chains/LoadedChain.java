@@ -14,17 +14,21 @@ import org.web3j.utils.Numeric;
  */
 final class LoadedChain {
   /**
-   * Half of the tip that anvil suggests to the nodes, so that transfers never crowd deliveries out
-   * of a block.
+   * The price per gas of the transfers. It is half of the tip that anvil suggests to the bridge
+   * nodes, so that transfers never crowd deliveries out of a block.
    */
   static final long TRANSFER_FEE_WEI = 500_000_000;
 
   /**
-   * The base fee is held at 1,000 wei. Full blocks would raise it above the price that was signed.
+   * The base fee that is forced on the chain, 1,000 wei. Otherwise full blocks would raise it above
+   * the price with which the transfers were signed in advance.
    */
   private static final String BASE_FEE = "0x3e8";
 
-  /** The most transfers in the pool. They fill over two blocks; more would only slow anvil down. */
+  /**
+   * The most transfers that wait in the transaction pool. That many fill more than two blocks, and
+   * more would only slow anvil down.
+   */
   private static final int POOLED_MAX = 1_000;
 
   private final ChainUser user;

@@ -20,7 +20,8 @@ record MallardBridge(LocalNetwork network, TokenBridgeClient bridge, boolean pay
       return new TransactionTemplate(
           quoted.to(), bridge.fee(route).add(BigInteger.ONE), quoted.data(), quoted.gas());
     }
-    // The Outbox's price may rise during the load, and it refunds the excess.
+    // Overpay the fee, because the Outbox's price may rise during the load. The Outbox refunds the
+    // excess.
     return new TransactionTemplate(
         quoted.to(), quoted.value().max(ChainUser.FEE_MAX), quoted.data(), quoted.gas());
   }

@@ -17,7 +17,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Compares packages on real chains, in interleaved rounds.
+ * Compares release packages of Mallard on real chains. The packages take turns in each repetition
+ * (round) of the benchmark.
  *
  * @param saver receives the results so far after each package's round
  */

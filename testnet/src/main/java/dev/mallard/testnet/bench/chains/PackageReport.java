@@ -37,7 +37,7 @@ public record PackageReport(
    */
   public record Column(List<Double> rounds, Optional<Spread> value, Optional<Spread> ratio) {}
 
-  /** One round of the package with the given index. */
+  /** The figures of the release package with the given index in one repetition of the benchmark. */
   record Round(int number, int packageIndex, Map<Figure, Double> figures) {}
 
   static List<Row> rowsOf(List<Round> rounds, int packages) {

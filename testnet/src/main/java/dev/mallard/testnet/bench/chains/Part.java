@@ -2,17 +2,20 @@ package dev.mallard.testnet.bench.chains;
 
 import java.util.Locale;
 
-/** A part of a round on real chains, in the order in which the parts run. */
+/** A part of the benchmark on real chains, in the order in which the parts run. */
 public enum Part {
   /** The nodes' CPU time from start to ready. */
   START,
   /** The time of {@code status} and of {@code transfer --dry-run}. */
   COMMANDS,
-  /** The second of two bursts. */
+  /** A burst of transfers, measured after an earlier burst has warmed the nodes up. */
   BURST,
-  /** Load without a pause, until compilation has settled. */
+  /** Transfers without a pause, until the nodes' JIT compilers are nearly idle. */
   SUSTAINED,
-  /** The second burst again, without nodes. It implies {@link #BURST}. */
+  /**
+   * A replay of the measured burst's transactions without bridge nodes, which shows what the chains
+   * alone can carry. It implies {@link #BURST}.
+   */
   BARE;
 
   @Override

@@ -33,7 +33,10 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 public record PeerBench(
     List<PeerContender> contenders, int rounds, String stakes, int transfers, int singles) {
-  /** Larger bursts could raise the Outbox's price, so their sender must overpay. */
+  /**
+   * The largest burst whose transfers pay the exact fee. Larger bursts could raise the Outbox's
+   * price, so their sender must overpay.
+   */
   private static final int EXACT_TRANSFERS_MAX = 5_000;
 
   private static final List<String> DIFFERENCES =

@@ -2,7 +2,10 @@ package dev.mallard.testnet.bench.chains;
 
 import java.util.Locale;
 
-/** A column of {@code bench hyperlane}. */
+/**
+ * A bridge configuration that {@code mallard bench hyperlane} measures: Mallard, or a variant of
+ * Hyperlane.
+ */
 public enum PeerContender {
   MALLARD("relays finalized blocks"),
   HYPERLANE("concurrent deliveries; relays the newest block"),
@@ -10,7 +13,10 @@ public enum PeerContender {
   HYPERLANE_SERIAL("the relayer's own loop, one delivery at a time; relays the newest block"),
   HYPERLANE_MULTISIG("3 of 4 validators sign, and the sender pays a gas paymaster; gas only");
 
-  /** The relayer's own loop needs up to a block for each transfer. */
+  /**
+   * The burst size for the Hyperlane variants other than {@link #HYPERLANE}. It is small because
+   * the relayer's built-in loop needs up to a block for each transfer.
+   */
   private static final int SHORT_BURST = 20;
 
   private final String description;
@@ -28,7 +34,10 @@ public enum PeerContender {
     return this != HYPERLANE_FINALIZED && measuresLatency();
   }
 
-  /** The multisig's deliveries are this benchmark's own, so their speed says nothing. */
+  /**
+   * Returns whether this contender's latency is measured. For {@link #HYPERLANE_MULTISIG}, the
+   * benchmark itself signs and delivers, so the speed says nothing about Hyperlane.
+   */
   boolean measuresLatency() {
     return this != HYPERLANE_MULTISIG;
   }

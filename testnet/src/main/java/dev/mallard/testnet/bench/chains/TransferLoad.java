@@ -46,7 +46,10 @@ public final class TransferLoad implements AutoCloseable {
   public record Result(
       double aSecond, double nodeMillisEach, double compilerShare, double gasEach) {}
 
-  /** A measured burst, with each chain's snapshot from before it and deliveries during it. */
+  /**
+   * A measured burst, with what is needed to replay it: a snapshot of each chain from before the
+   * burst, and the deliveries to each chain during it.
+   */
   record Recording(
       Result result, int transfers, List<String> snapshots, List<RecordedDeliveries> deliveries) {}
 
@@ -65,8 +68,8 @@ public final class TransferLoad implements AutoCloseable {
   }
 
   /**
-   * Sends so many transfers each way. The rate is timed from the first submission to the last
-   * payout. CPU time and gas also include the last receipts.
+   * Sends the given number of transfers each way. The rate is timed from the first submission to
+   * the last payout. CPU time and gas also include the last receipts.
    */
   Recording recordBurst(int transfers) throws IOException {
     mallard.awaitIdle();
@@ -103,7 +106,8 @@ public final class TransferLoad implements AutoCloseable {
     for (int side = 0; side < users.size(); side++) {
       EvmNode node = users.get(side).chain().node();
       node.order("anvil_dropAllTransactions");
-      // This waits for a block that is being mined, which must not land on the reverted state.
+      // Mining a block waits for any block that is already being mined, which must not land on the
+      // reverted state.
       node.order("anvil_mine", 1);
       node.order("evm_revert", burst.snapshots().get(side));
       node.order("anvil_mine", FINALITY_BLOCKS);
@@ -117,15 +121,17 @@ public final class TransferLoad implements AutoCloseable {
   }
 
   /**
-   * Keeps half a burst in flight without a pause, and measures windows of one burst's size until
-   * compilation has {@link #SETTLED}. Transfers are still in flight afterwards.
+   * Keeps half a burst's transfers in flight without a pause. It measures successive intervals
+   * (windows) of one burst's transfers, until the JIT compiler's share of the CPU time is below
+   * {@link #SETTLED}. Transfers are still in flight afterwards.
    *
    * @return the last window
    */
   Result sustain(int transfers, int windowsMax, Consumer<Result> onWindow) throws IOException {
     List<LoadedChain> chains = driver.prepare(0);
     int inFlight = Math.ceilDiv(transfers, 2);
-    // The pipeline fills first, so that a window starts and ends with as much unfinished work.
+    // Fill the pipeline first, so that each measured interval starts and ends with the same amount
+    // of unfinished work.
     sustainUntil(chains, inFlight, inFlight);
     for (int window = 1; ; window++) {
       long first = LoadDriver.received(chains);
@@ -179,7 +185,8 @@ public final class TransferLoad implements AutoCloseable {
     private record Signed(String raw, long needs) {}
 
     /**
-     * Reads and signs the successful deliveries. The failed ones are the bridge's own waste.
+     * Reads the successful deliveries and signs them again. Failed deliveries are left out, because
+     * they are overhead of the bridge, which the replay excludes.
      *
      * @param transfers the number of transfers in this direction
      */
@@ -190,8 +197,8 @@ public final class TransferLoad implements AutoCloseable {
       var successful =
           deliveries.stream().filter(StreamEvidence.DeliveryTransaction::successful).toList();
       List<String> inputs = new ArrayList<>();
-      // All get the largest gas limit: if one does not fit into a block, anvil tries the sender's
-      // next one, and drops it for its nonce.
+      // All deliveries get the largest gas limit. Otherwise, if one did not fit into a block, anvil
+      // would try the sender's next, smaller one, and drop it because of the nonce gap.
       long gas = 0;
       for (var delivery : successful) {
         var sent =
@@ -209,7 +216,8 @@ public final class TransferLoad implements AutoCloseable {
       String inbox = destination.side().deployed().inbox();
       for (int i = 0; i < inputs.size(); i++) {
         var call = new TransactionTemplate(inbox, BigInteger.ZERO, inputs.get(i), gas);
-        // The entries include a few receipts, which the last transfers must not wait for.
+        // The entries include a few receipts, so there are more entries than transfers. Cap the
+        // count, or the last deliveries would wait for transfers that never come.
         long entries = successful.get(i).lastIndex() - successful.getFirst().firstIndex() + 1;
         unsent.add(
             new Signed(
@@ -217,7 +225,10 @@ public final class TransferLoad implements AutoCloseable {
       }
     }
 
-    /** Submits the deliveries that are due once the source has finalized so many transfers. */
+    /**
+     * Submits the deliveries that are due once the source has finalized the given number of
+     * transfers.
+     */
     void submitDue(long finalized) throws IOException {
       List<String> due = new ArrayList<>();
       while (!unsent.isEmpty() && unsent.getFirst().needs() <= finalized) {

@@ -164,9 +164,10 @@ public class Batches {
   }
 
   /**
-   * Returns whether received bytes are the given batch.
+   * Returns whether the received bytes equal the batch with the given number.
    *
-   * @param scratch the bytes of any batch, which this call changes
+   * @param scratch a buffer that holds any batch; this call overwrites its message numbers to get
+   *     the expected bytes
    */
   public boolean matches(long number, Bytes received, ByteBuffer scratch) {
     return PooledBytes.read(

@@ -176,7 +176,10 @@ public final class Clusters implements AutoCloseable {
     return hosts.vertx(hostNumber(replica));
   }
 
-  /** Counts a source's sockets. That suffices, because it dials every lasting connection. */
+  /**
+   * Counts a socket's traffic between the clusters, if it belongs to a source replica. That
+   * suffices, because the source replica dials every lasting connection between the clusters.
+   */
   public void onPeerSocket(Replica replica, Channel socket) {
     if (sources.contains(replica)) {
       traffic.watch(socket);

@@ -51,7 +51,10 @@ public enum DirectContender implements Contender {
    */
   ONE_TO_U_AND_ONE("one to u + 1", "no loss while the leader is up");
 
-  /** The wait for room in a full send queue, which takes many times as long to drain. */
+  /**
+   * The pause before a send to a full queue is retried. The queue takes many times as long to
+   * drain, so it does not run empty meanwhile.
+   */
   private static final long PARK_NANOS = 2_000_000;
 
   private final String title;

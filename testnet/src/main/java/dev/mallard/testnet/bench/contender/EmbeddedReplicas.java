@@ -26,7 +26,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Both clusters as applications of the library. Each replica knows only its own progress. */
+/**
+ * Runs both clusters as applications of the Picsou library, through its public API. Each replica
+ * knows only its own progress.
+ */
 final class EmbeddedReplicas implements Contender.Running {
   private final Clusters clusters;
   private final Batches batches;
@@ -173,7 +176,8 @@ final class EmbeddedReplicas implements Contender.Running {
     if (failure.get() != null) {
       throw new IllegalStateException("a replica stopped", failure.get());
     }
-    // Any method fails once its replica has halted.
+    // This call only detects a halted replica: every Picsou method throws once its replica has
+    // halted.
     running.values().forEach(Picsou::nextIndex);
   }
 

@@ -30,9 +30,10 @@ import java.util.function.Consumer;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A destination replica of all to all that tolerates Byzantine senders and a loss of power. It
- * accepts a batch once senders with more than r stake have sent the same bytes, and delivers it
- * after one synced write. Senders keep their order, so batches are accepted in order.
+ * A destination replica of the all-to-all baseline protocol that tolerates Byzantine senders and a
+ * loss of power. It accepts a batch once senders with more than r stake have sent the same bytes,
+ * and delivers it after one synced write. Senders keep their order, so batches are accepted in
+ * order.
  */
 final class MatchingReceiver implements Replica.Receiver, AutoCloseable {
   private final Replica replica;
@@ -43,7 +44,10 @@ final class MatchingReceiver implements Replica.Receiver, AutoCloseable {
   private final Map<Long, List<Copy>> unmatched = new HashMap<>();
   private long accepted;
 
-  /** A sender's copy. The network stops reading from a sender while too many are unreleased. */
+  /**
+   * One sender's copy of a batch. The network stops reading from a sender while too many of its
+   * copies have not been released.
+   */
   private record Copy(ReplicaId sender, OfferedBundle bundle, Runnable processed) {
     Bytes body() {
       return bundle.body().encoded();
@@ -136,7 +140,10 @@ final class MatchingReceiver implements Replica.Receiver, AutoCloseable {
                     Arrays.equals(left, at, at + length, right, from, from + size)));
   }
 
-  /** No peer fetches a batch, so each write also deletes the batches that are delivered. */
+  /**
+   * Writes a batch to the journal, and then delivers it. The write also deletes the batches that
+   * were already delivered, because in this protocol no peer ever fetches them.
+   */
   private void store(Copy copy) {
     OfferedBundle offered = copy.bundle();
     CertifiedBundle bundle = new CertifiedBundle(offered.header(), offered.body(), offered.proof());

@@ -50,7 +50,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
-/** Both clusters as validators, on a scripted chain that executes what all of them hold. */
+/**
+ * Runs the replicas of both clusters as a validator's node does, on a simulated chain. That chain
+ * executes a batch once all live destination replicas hold it.
+ */
 record ValidatorReplicas(List<Node> nodes) implements Contender.Running {
   private static final int WORKERS = 2;
   private static final int WORKER_QUEUE = 4_096;

@@ -7,7 +7,10 @@ import java.io.IOException;
 
 /** Runs all replicas on the loopback interface, where the CPU is the bottleneck. */
 final class LoopbackHosts implements Hosts {
-  /** With fewer event loops, the busiest connections share one, and a core stays idle. */
+  /**
+   * The number of event loops that all replicas share. With fewer, the busiest connections would
+   * share one loop while a core stays idle.
+   */
   private static final int EVENT_LOOPS = 2 * Runtime.getRuntime().availableProcessors() + 1;
 
   private final Vertx vertx =

@@ -52,10 +52,16 @@ public final class IndexBench {
   private static final double MIB = 1 << 20;
   private static final double NANOS_PER_MICRO = 1_000;
 
-  /** Each write also adds some deferred look-up rows. This many writes add all of them. */
+  /**
+   * The number of empty writes after the index is filled. The index defers some of its look-up rows
+   * and adds a part of them with each write, so these writes add the rest.
+   */
   private static final int SETTLING_WRITES = 200;
 
-  /** The serial collector removes all garbage only in every fourth full collection. */
+  /**
+   * The number of garbage collections before the heap is measured. The serial collector removes all
+   * garbage only in every fourth full collection.
+   */
   private static final int COLLECTIONS = 4;
 
   private enum Lookup {
@@ -134,7 +140,8 @@ public final class IndexBench {
       }
     }
     BridgeStore store = open(folder);
-    // Filling is far faster than any chain, and leaves a backlog of compactions.
+    // Wait for RocksDB. The index was filled far faster than any chain would fill it, which leaves
+    // a backlog of compactions.
     for (int i = 0; i < COMPACTION_POLLS_MAX && store.isCompacting(); i++) {
       LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
     }

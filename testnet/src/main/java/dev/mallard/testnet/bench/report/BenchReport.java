@@ -107,7 +107,7 @@ public record BenchReport(
   }
 
   /**
-   * One measurement of a {@link Row}.
+   * One repetition (round) of the measurement of a {@link Row}.
    *
    * @param number the round, from 1. Ratios compare measurements of the same round
    * @param crossings how often a bundle crossed between the clusters, on average; 0 if not counted

@@ -8,14 +8,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Derives ratios from a report. Each is computed within a round, so that a machine's changing speed
- * affects both sides.
+ * Derives ratios from a report. Each ratio compares two measurements of the same repetition
+ * (round), so that a change in the machine's speed affects both.
  */
 public final class BenchSummary {
-  /** The title of the step whose goodput is compared with the peak. */
+  /**
+   * The title of the overload scenario that offers twice the highest measured throughput. The
+   * throughput in that scenario is compared with that peak.
+   */
   public static final String TWICE_THE_CAPACITY = "2x capacity";
 
-  /** The title of the step with an unlimited source. */
+  /** The title of the overload scenario in which the source sends as fast as it can. */
   public static final String UNLIMITED = "unlimited";
 
   /** The start of the note about a failure whose retry succeeded. */
@@ -30,7 +33,10 @@ public final class BenchSummary {
 
   static final String ALL_TO_ALL = "all to all";
 
-  /** Mallard's rows, each with the baseline that sends as many bytes or has the same guarantee. */
+  /**
+   * Pairs each of two Mallard configurations with the baseline protocol that sends as many bytes,
+   * or has the same guarantee.
+   */
   private static final List<Map.Entry<String, String>> EQUALS =
       List.of(
           Map.entry("mallard, plain", "leader to leader"),
@@ -38,7 +44,10 @@ public final class BenchSummary {
 
   private BenchSummary() {}
 
-  /** Returns the bridge's throughput as a share of the bare chains'. */
+  /**
+   * Returns the bridge's throughput as a share of what the chains reach when they get the same
+   * transactions without bridge nodes.
+   */
   public static double shareOfChains(BenchReport.RealPath measured) {
     return measured.transfersASecond() / measured.chainsAlone();
   }
@@ -116,14 +125,15 @@ public final class BenchSummary {
   }
 
   /**
-   * Compares each overloaded row with the peak, which is the highest goodput of the same round.
-   * Other experiments give no lines.
+   * Returns lines that compare each protocol's throughput under overload with its peak, the highest
+   * throughput at any load in the same repetition. Returns none for an experiment without overload.
    */
   static List<String> overload(BenchReport.ExperimentResult result) {
     List<String> lines = new ArrayList<>();
     for (BenchReport.Row overloaded : result.rowsOf(TWICE_THE_CAPACITY)) {
       for (String step : List.of(TWICE_THE_CAPACITY, UNLIMITED)) {
-        // Only a round that reached its last load has searched for the peak.
+        // Use only the repetitions that reached the last load, because only they have tried all
+        // loads that could give the peak.
         BenchReport.Row row = result.row(step, overloaded.contender()).orElseThrow();
         Spread share =
             Spread.of(

@@ -31,8 +31,8 @@ public final class Soak {
   private static final int IN_FLIGHT_MAX = 8_192;
 
   /**
-   * Slightly more than the nodes can deliver. Bursts would slow anvil, which scans whole blocks for
-   * each log query.
+   * The most messages sent in each poll, slightly more than the nodes can deliver meanwhile. Larger
+   * bursts would slow anvil, which scans whole blocks for each log query.
    */
   private static final int MESSAGES_PER_POLL_MAX = 640;
 
@@ -127,7 +127,8 @@ public final class Soak {
     for (int side = 0; side < SIDES.size(); side++) {
       SoakVerdict.judgeRestart(SIDES.get(side), early.get(side), timeRestarts(side), card);
     }
-    // Samples of the restarted nodes would understate their memory.
+    // Send the last messages without taking samples, because the restarted nodes would understate
+    // the memory that a long run needs.
     traffic.sendUpTo(messages);
     network.await(
         "the last messages and their receipts",
@@ -228,8 +229,9 @@ public final class Soak {
   }
 
   /**
-   * Kills and restarts all nodes of a side but the first, one at a time. Each restarts once,
-   * because a second restart would have no write-ahead log to replay.
+   * Kills and restarts all of a chain's nodes but the first, one at a time, and returns the restart
+   * times. Each node restarts only once, because a second restart would have no write-ahead log to
+   * replay.
    */
   private Spread timeRestarts(int side) throws IOException {
     progress.onStep(
@@ -242,7 +244,8 @@ public final class Soak {
         start(List.of(position));
         seconds.add(secondsSince(began));
         sampler.write(node(position).name(), received, "restart_seconds", seconds.getLast());
-        // The CPU time tells a slower start-up from a busier machine.
+        // Record the CPU time too. It shows whether a slow restart did more work, or the machine
+        // was only busier.
         sampler.usage(node(position).name(), process(position).pid(), received);
       }
     }

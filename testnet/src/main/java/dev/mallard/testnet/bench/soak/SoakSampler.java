@@ -25,7 +25,8 @@ final class SoakSampler implements AutoCloseable {
   private static final Pattern HISTOGRAM_TOTAL = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
 
   /**
-   * Garbage that a full collection leaves in place, so that it need not move the objects after it.
+   * Matches the filler objects in a heap histogram, which are not live data. A full collection
+   * leaves them in place of garbage, so that it need not move the objects after them.
    */
   private static final Pattern HISTOGRAM_FILLER =
       Pattern.compile("(\\d+) +(?:\\[L)?jdk\\.internal\\.vm\\.Filler");

@@ -25,7 +25,10 @@ final class SoakTraffic implements AutoCloseable {
   private static final long TRANSACTION_GAS = 8_000_000;
   private static final BigInteger MESSAGE_GAS = BigInteger.valueOf(10_000);
 
-  /** 1,073,741,824 gas: blocks stay under half full, so the base fee does not rise. */
+  /**
+   * The block gas limit, 1,073,741,824. Blocks then stay under half full, so the base fee does not
+   * rise.
+   */
   private static final String BLOCK_GAS = "0x40000000";
 
   /**
@@ -69,8 +72,8 @@ final class SoakTraffic implements AutoCloseable {
   private final SplittableRandom payloads = new SplittableRandom(1);
 
   /**
-   * The recipient's state after all sent messages. It starts above 0, because filling an empty slot
-   * needs more gas than a message has.
+   * The state that the recipient contract must have after all sent messages. It starts above 0,
+   * because writing to an empty storage slot needs more gas than a message has.
    */
   private Bytes expected =
       Bytes.concatenate(Bytes.repeat((byte) 1, COUNT_OFFSET), Bytes.ofUnsignedLong(0));

@@ -17,9 +17,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Judges a soak's samples. Growth is measured from a baseline, by which stores and caches have
- * filled. Live data gets tight limits. Files and resident memory rise and fall with compactions and
- * garbage collections, so their limits allow for any phase of those.
+ * Checks the samples of a soak test against limits. Growth is measured from a baseline, the point
+ * by which stores and caches have filled. The reachable heap and the undeleted records get tight
+ * limits. File sizes and resident memory rise and fall with compactions and garbage collections, so
+ * their limits are wide enough for a sample at any moment.
  *
  * @param messages the length of the run
  * @param retention the nodes' {@code delivery.retention-bundles}
@@ -28,33 +29,48 @@ record SoakVerdict(long messages, int retention) {
   /** The memory that operators are told to provide. */
   private static final int MEMORY_MIB_MAX = 512;
 
-  /** A leak raises resident memory in every period, whereas a resized heap raises it once. */
+  /**
+   * The limit on the smaller of the two rises in resident memory between three periods of the run.
+   * A leak raises the memory in every period, whereas a resized heap raises it only once.
+   */
   private static final double SUSTAINED_GROWTH_PERCENT_MAX = 5;
 
   private static final double TOTAL_GROWTH_PERCENT_MAX = 25;
   private static final int PERIODS = 3;
 
-  /** Less than a boxed number and a reference to it. */
+  /**
+   * The most that live data may grow for each message. It is less than a boxed number and a
+   * reference to it, so even that small a leak fails the check.
+   */
   private static final double LIVE_BYTES_PER_MESSAGE_MAX = 16;
 
   private static final double MIB = 1 << 20;
 
-  /** The log's limit starts a flush, and writes continue until that ends. */
+  /**
+   * The largest allowed write-ahead log. It exceeds the configured limit, because reaching that
+   * limit only starts a flush, and writes continue until the flush ends.
+   */
   private static final double WAL_MIB_MAX =
       (StoreLimits.defaults().walBytesMax() + StoreLimits.defaults().writeBuffersBytes()) / MIB;
 
   /**
-   * The space for level 0, where four memtables of each family await compaction, and for the native
-   * library.
+   * The disk space allowed besides the live records. It covers RocksDB's level 0, where four
+   * memtables of each column family await compaction, and RocksDB's native library.
    */
   private static final double FILES_OVERHEAD_MIB = 128;
 
-  /** A compaction keeps its input until its output is complete. */
+  /**
+   * The disk space allowed for each byte of live records. It is double, because a compaction keeps
+   * its input files until its output is complete.
+   */
   private static final double FILES_PER_LIVE_BYTE = 2;
 
   private static final double RESTART_FACTOR_MAX = 1.25;
 
-  /** A node polls its chain and redials its peers on timers, which adds noise to a restart. */
+  /**
+   * The extra time that a late restart may take. A node polls its chain and redials its peers on
+   * timers, which makes restart times vary.
+   */
   private static final double RESTART_NOISE_SECONDS = 0.5;
 
   /** The fewest messages over which growth stands out from noise. */
@@ -84,7 +100,10 @@ record SoakVerdict(long messages, int retention) {
   /** A measured value and its limit. */
   private record Reading(String subject, double value, double limit) {}
 
-  /** Returns the number of messages after which both sides prune, with a margin of 1/4. */
+  /**
+   * Returns the number of messages after which the nodes of both chains delete old bundles, so that
+   * their stores stop growing. It includes a margin of 1/4.
+   */
   private long filled() {
     return 5L * BundleLimits.V1.entriesMax() * Math.max(retention, SOURCE_RETENTION) / 4;
   }
@@ -199,8 +218,9 @@ record SoakVerdict(long messages, int retention) {
   }
 
   /**
-   * The stream of receipts has only about one bundle a block, so it may still be filling its
-   * retention.
+   * Returns the growth in rows of each column family. The limit is the number of bundles that a
+   * node retains, because the stream of receipts has only about one bundle a block, and may not
+   * have reached that number yet.
    */
   private Stream<Reading> rowGrowth(History node) {
     return node.late().families().entrySet().stream()

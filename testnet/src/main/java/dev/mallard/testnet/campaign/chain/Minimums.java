@@ -15,10 +15,16 @@ public final class Minimums {
 
   private static final long PRICE = 40_000_000_000L;
 
-  /** The raised gas minimum stays below the lowest gas limit of {@link ChainRules}. */
+  /**
+   * The cap on a delivery's raised minimum gas limit. It is below the lowest gas limit that {@link
+   * ChainRules} sets, so the minimum never makes a delivery impossible.
+   */
   private static final long GAS_MAX = 2_400_000;
 
-  /** The refusals of geth, of Besu, and of a client whose wording the node does not know. */
+  /**
+   * The error messages for too low a gas limit: geth's, Besu's, and one whose wording the node does
+   * not know.
+   */
   private static final List<String> GAS_REFUSALS =
       List.of(
           "intrinsic gas too low", "Intrinsic gas exceeds gas limit", "too little gas for data");
@@ -85,8 +91,8 @@ public final class Minimums {
 
   /**
    * Returns why the pool refuses a transaction, or empty if the minimums allow it. The gas minimum
-   * rises at the worst moment, with the fault's first transaction: either between its estimate and
-   * its arrival, or just after the pool has accepted it.
+   * rises at the worst moment, with the first transaction after the fault begins. That is either
+   * between the transaction's gas estimate and its arrival, or just after the pool has accepted it.
    */
   Optional<String> onOffer(ModelTransaction offered, ChainRules rules) {
     Optional<Fault> rising = gasFault.filter(fault -> fault.fromMillis() <= time.now());

@@ -37,7 +37,10 @@ record FaultHistory(CampaignWorld world) {
     return had(node, millis, Part.FEES, Part.GAS_RULES, Part.MIN_PRICE, Part.MIN_GAS);
   }
 
-  /** Returns whether the node had a planted stall in the last {@code millis}. */
+  /**
+   * Returns whether, in the last {@code millis}, the node had an injected fault that makes a
+   * request of its follower or submitter hang.
+   */
   boolean wasStuck(CampaignNode node, long millis) {
     return had(node, millis, Part.STUCK_FOLLOWER, Part.STUCK_SUBMITTER);
   }

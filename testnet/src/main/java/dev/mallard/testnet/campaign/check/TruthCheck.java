@@ -41,7 +41,10 @@ public final class TruthCheck implements CampaignWorld.Observer {
   /** How long a node may take to become unready after a lasting fault begins. */
   private static final long DETECTION_MILLIS = 100_000;
 
-  /** How long a node may take to name a signer that fails: a probe, its back-off and a timeout. */
+  /**
+   * How long a node may take to report that its remote signer fails. It covers a test signature,
+   * the back-off between attempts, and a timeout.
+   */
   private static final long SIGNER_DETECTION_MILLIS = 20_000;
 
   private static final long OVERDUE_MILLIS = 60_000;

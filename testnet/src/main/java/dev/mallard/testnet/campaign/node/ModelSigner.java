@@ -9,14 +9,20 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** A node's remote signer, with the schedule's faults, behind the production client. */
+/**
+ * A simulated remote signer that has the schedule's faults. The node reaches it through the
+ * production client, {@link RemoteKey}.
+ */
 record ModelSigner(CampaignNode node, CampaignWorld world)
     implements RemoteKey.Transport, RemoteKey.Timer {
   private static final URI URL = URI.create("http://signer.invalid");
   private static final int LATENCY_MILLIS = 2;
   private static final int SLOW_MILLIS_MAX = 1_000;
 
-  /** Returns a new client, whose calls must run on a fiber. */
+  /**
+   * Returns a new client of this signer. Its calls block in virtual time, so they must run on one
+   * of the simulated threads of {@code Fibers}.
+   */
   RemoteKey open() {
     return new RemoteKey(
         URL, node.name(), node.key().address(), CampaignWorld.SIGNATURES, this, this);

@@ -118,7 +118,8 @@ public final class NodeProcess {
     this.environment = new VirtualEnvironment(node, world, () -> isAlive);
     this.watchdog = new Watchdog(world.schedule().stallSecondsMax(), environment, environment);
     this.workers = new VirtualWorkers(world.time(), () -> 1, QUEUE_MAX, () -> isAlive);
-    // Signing on fibers is expensive, so only a node whose signer will fail has a remote one.
+    // A remote signer's calls block on simulated threads, which is expensive to run. So only a node
+    // with a scheduled signer fault gets a remote signer.
     boolean isRemote =
         world.schedule().faults().stream().anyMatch(it -> node.has(it, Fault.Part.SIGNER));
     this.signer = isRemote ? remoteSigner() : node.key();

@@ -152,7 +152,10 @@ final class VirtualEnvironment
     };
   }
 
-  /** Lets one request hang for each of a node's planted stalls. */
+  /**
+   * Makes one RPC request hang for each of a node's {@code STUCK_FOLLOWER} and {@code
+   * STUCK_SUBMITTER} faults.
+   */
   static final class PlantedStalls {
     private final CampaignNode node;
     private final CampaignWorld world;
@@ -169,7 +172,10 @@ final class VirtualEnvironment
                   .toList());
     }
 
-    /** Called on the fiber that has made a request, before it gets the response. */
+    /**
+     * Called on the simulated thread that has made an RPC request, before it gets the response.
+     * Blocks that thread if a fault is due.
+     */
     void onRequest(byte[] request) {
       long now = world.time().now();
       Optional<Fault> due =
@@ -184,7 +190,9 @@ final class VirtualEnvironment
     }
 
     /**
-     * Only the follower reads the balance without the nonce, and only a simulation has a sender.
+     * Returns whether a request comes from the part of the node that the fault affects. Only the
+     * follower reads the balance without the nonce, and only the submitter's simulation of a
+     * delivery has a {@code from} field.
      */
     private static boolean isOf(Part part, byte[] request) {
       String text = new String(request, StandardCharsets.UTF_8);

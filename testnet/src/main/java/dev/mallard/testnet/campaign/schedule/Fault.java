@@ -62,8 +62,9 @@ public record Fault(
     /** The remote signer is slow, silent or unreachable, or gives no valid signature. */
     SIGNER,
     /**
-     * A planted bug, which no generated schedule has: one request of the follower ignores timeouts
-     * and interrupts for {@code amount} milliseconds. The interval marks the time for the cure.
+     * A deliberate bug, which no generated schedule has: one request of the chain follower ignores
+     * timeouts and interrupts for {@code amount} milliseconds. The fault's interval is the time
+     * within which the node's watchdog must have rebuilt the follower.
      */
     STUCK_FOLLOWER,
     /** As {@link #STUCK_FOLLOWER}, for the submitter's simulation of a delivery. */

@@ -22,7 +22,10 @@ public record Schedule(
     long endMillis,
     int stallSecondsMax) {
 
-  /** Creates a schedule without the watchdog, which would hide the cause of a stall. */
+  /**
+   * Creates a schedule whose nodes run no watchdog. The watchdog rebuilds stalled parts of a node,
+   * which would hide the cause of a stall.
+   */
   public Schedule(
       long seed, List<Chain> chains, int messageMillis, List<Fault> faults, long endMillis) {
     this(seed, chains, messageMillis, faults, endMillis, 0);

@@ -29,7 +29,10 @@ public final class ScheduleGenerator {
   private static final int FAULTS_MAX = 10;
   private static final long DAY_MILLIS = 86_400_000;
 
-  /** The parts to draw from. Each part is repeated according to its relative probability. */
+  /**
+   * The components from which a fault's target is drawn at random. Each is repeated according to
+   * its relative probability.
+   */
   private static final List<Part> PARTS =
       Stream.of(
               Collections.nCopies(3, Part.HEAD),
@@ -45,7 +48,7 @@ public final class ScheduleGenerator {
           .flatMap(List::stream)
           .toList();
 
-  /** The parts that a schedule draws at most once each. */
+  /** The components that are drawn as a fault's target at most once in each schedule. */
   private static final List<Part> SINGLE_PARTS =
       List.of(Part.MIN_PRICE, Part.MIN_GAS, Part.PRUNING, Part.HISTORY, Part.SIGNER);
 
