@@ -75,8 +75,8 @@ final class EntryRunner {
   }
 
   /**
-   * Executes a system entry: a validator set update, or a receipt from the remote Inbox. A
-   * malformed receipt fails without any other effect ([DLV-4]).
+   * Executes an entry that the bridge's contracts sent themselves: a validator set update, or a
+   * receipt from the remote Inbox. A malformed receipt fails without any other effect ([DLV-4]).
    */
   private Outcome runSystem(OutboxEntry entry) {
     if (TableUpdate.isIn(entry)) {

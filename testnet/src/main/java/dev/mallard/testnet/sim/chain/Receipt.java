@@ -27,7 +27,10 @@ record Receipt(long firstIndex, List<Outcome> outcomes) {
     return SystemEntry.of(index, Bytes.wrap(payload.array()));
   }
 
-  /** Decodes a system entry's payload, or returns empty if it is not a valid receipt. */
+  /**
+   * Decodes the payload of an entry that the remote bridge contracts sent themselves, or returns
+   * empty if it is not a valid receipt.
+   */
   static Optional<Receipt> decode(Bytes payload) {
     if (payload.size() <= HEAD_BYTES
         || payload.getInt(Long.BYTES) != payload.size() - HEAD_BYTES

@@ -40,7 +40,10 @@ final class Transaction {
      */
     record Announce(VirtualContracts contracts, StakeTable next) implements Call {}
 
-    /** The council's call to the Inbox that replaces the remote validator set ([EPOCH-8]). */
+    /**
+     * A call to the Inbox that replaces the remote validator set ([EPOCH-8]). It comes from the
+     * council, through which the chain's validators act as its administrator.
+     */
     record Renew(VirtualContracts contracts, StakeTable present) implements Call {}
 
     /** A call to the Inbox that submits a delivery from a replica's account. */

@@ -102,7 +102,8 @@ public final class VirtualChain {
   }
 
   /**
-   * Returns a connector that does not check its responses for missing logs. Only mutants use it.
+   * Returns a connector that does not check its responses for missing logs. Only mutants
+   * (deliberate bugs) use it.
    */
   public VirtualRpc trustingRpc(int replica) {
     return new VirtualRpc(this, replica, faults(replica), true);

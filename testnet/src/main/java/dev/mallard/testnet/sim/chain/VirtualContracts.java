@@ -152,7 +152,7 @@ public final class VirtualContracts {
 
   /**
    * Sets the time at which the Inbox's trusted validator sets expire. After that, deliveries fail
-   * until the council names a new set ([EPOCH-5]).
+   * until {@link #renewTable} installs a new set ([EPOCH-5]).
    *
    * @param seconds the expiry in Unix seconds, by the chain's clock
    */
@@ -169,8 +169,8 @@ public final class VirtualContracts {
   }
 
   /**
-   * Submits the council's replacement of the remote validator set ([EPOCH-8]) for inclusion in the
-   * next block.
+   * Submits the administrative call that replaces the remote validator set ([EPOCH-8]), for
+   * inclusion in the next block.
    */
   public void renewTable(StakeTable current) {
     chain.pool().send(new Transaction.Call.Renew(this, current));

@@ -111,7 +111,10 @@ final class VirtualInbox {
     return expires ? Optional.of(expirySeconds) : Optional.empty();
   }
 
-  /** Adopts the source's current validator set, as named by the council. */
+  /**
+   * Starts to trust the source's current validator set, which this chain's administrator has named
+   * as a replacement.
+   */
   void renew(StakeTable current) {
     adopt(new EpochStart(current, state.sequence() + 1));
     state =

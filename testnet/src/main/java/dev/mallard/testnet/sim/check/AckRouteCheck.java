@@ -14,7 +14,8 @@ import java.util.stream.LongStream;
  * Checks the quacks that source replicas share ([QUACK-3]): each must have a valid proof and, in a
  * fault-free run, go to each peer only once. Runs in which the validators change are exempt.
  *
- * <p>In a fault-free run whose source has collectors, it also checks that acks go to them
+ * <p>A large source uses collectors: replicas that gather a bundle's acks and share the resulting
+ * quack. In a fault-free run with collectors, this class also checks that acks go to them
  * ([ACK-3]), by limiting the acks that each source replica receives. The limit grows with the
  * number of bundles for which that replica is a collector, and with the number of bundles and
  * announcements that it sends. Acks from a destination replica that ever fell behind are exempt.

@@ -21,7 +21,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Checks certification through collectors ([CERT-4]). Only valid certificates may be stored. If all
+ * Checks certification through collectors, the replicas that gather a bundle's attestations and
+ * share the resulting certificate ([CERT-4]). Only valid certificates may be stored. If all
  * connections stay up, a replica must send its attestation at once to the bundle's scheduled
  * sender. In a fault-free run, it may send it to at most two collectors until a timeout expires,
  * and collectors must share the certificates that they assemble. Applies to chains that use
@@ -75,7 +76,7 @@ final class CollectorCheck extends PairCheck {
 
   /**
    * Returns, for each chain, the order in which the validators of its first epoch act as a bundle's
-   * collectors.
+   * collectors, which gather its attestations.
    */
   static List<CollectorOrder> orders(SimPlan plan) {
     return plan.sides().stream()

@@ -17,9 +17,9 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Checks the bounds of congestion control, which hold whatever Byzantine replicas do: on the
- * window's size ([FLOW-1]), on how long it holds a bundle back ([FLOW-2]), and on how long a bundle
- * is presumed to be queued ([FLOW-3]).
+ * Checks the bounds of congestion control, which hold whatever Byzantine replicas do. They limit
+ * the congestion window's size ([FLOW-1]), how long the window delays a bundle ([FLOW-2]), and how
+ * long a sender assumes that a late bundle is only waiting in a queue and is not lost ([FLOW-3]).
  */
 final class FlowCheck extends PairCheck {
   private static final long PROBE_MILLIS = 3_000;
@@ -93,7 +93,8 @@ final class FlowCheck extends PairCheck {
   @Override
   public void onStep(SimReplica replica, BridgeReplica running) {
     StreamSender sender = running.source().core();
-    // Bundles that were built before a halt can be certified during it.
+    // Record this even while the stream is halted, because bundles that were built before a halt
+    // can still be certified, and so be in flight.
     if (sender.inFlight() > 0) {
       histories[replica.node()].inFlightAt.putIfAbsent(sender.quacked() + sender.inFlight(), now());
     }
@@ -141,7 +142,11 @@ final class FlowCheck extends PairCheck {
     }
   }
 
-  /** A bundle behind eight undelivered ones, which none has overtaken, waits three timeouts. */
+  /**
+   * Checks that a bundle deep in a backlog is not resent early. If at least eight undelivered
+   * bundles precede it, and no ack shows a later one, it must wait three minimum loss timeouts, or
+   * the maximum timeout if that is shorter.
+   */
   private void checkResendable(SimReplica replica, StreamSender sender, History history) {
     long last = sender.resendable();
     boolean isDeepInBacklog = last - Math.max(sender.quacked(), history.shown) > 8;

@@ -8,9 +8,10 @@ import dev.mallard.testnet.sim.world.SimReplica;
 import java.util.Set;
 
 /**
- * Checks that overload alone adds at most half to the crossings ([FLOW-3]) and to the local copies
- * ([FLOW-4]) of a run. It applies to equal stakes: otherwise the largest replica can be so much
- * slower than its peers that it counts as down ([LOSS-1]).
+ * Checks that overload alone causes at most 50 % more bundle transmissions than necessary, both
+ * between the chains ([FLOW-3]) and among the destination's replicas ([FLOW-4]). It applies only to
+ * equal stakes: otherwise the replica with the most stake can be so much slower than its peers that
+ * it counts as down ([LOSS-1]).
  */
 final class OverloadCheck extends PairCheck {
   private long crossings;

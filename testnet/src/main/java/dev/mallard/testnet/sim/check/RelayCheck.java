@@ -19,9 +19,10 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Checks that a replica forwards to collectors an attestation that contradicts the chain, and that
- * evidence of equivocation reaches every honest local peer ([CERT-5]). It applies only to chains
- * that use collectors, in runs in which no forwarded message can be lost.
+ * Checks that a replica forwards an attestation that contradicts the chain to the bundle's
+ * collectors, the replicas that gather its attestations. Evidence of equivocation must then reach
+ * every honest local peer ([CERT-5]). It applies only to chains that use collectors, in runs in
+ * which no forwarded message can be lost.
  */
 final class RelayCheck extends PairCheck {
   /**
@@ -98,8 +99,8 @@ final class RelayCheck extends PairCheck {
   /**
    * Records an attestation that {@code to} received from a Byzantine replica. If it contradicts the
    * chain and is for the highest bundle that {@code to} has attested, {@code to} is expected to
-   * relay it. This requires an honest peer among the bundle's first two collectors, and a
-   * connection to it. A second attestation of that bundle by the same sender cancels the
+   * relay it. This requires an honest, connected peer among the first two replicas that gather the
+   * bundle's attestations. A second attestation of that bundle by the same sender cancels the
    * expectation.
    */
   private void onStatement(int byzantine, SimReplica to, SignedAttestation signed) {

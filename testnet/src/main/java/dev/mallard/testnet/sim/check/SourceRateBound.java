@@ -45,8 +45,8 @@ final class SourceRateBound {
 
   /**
    * Updates the allowed number of announcements after the replica's event loop has run a task.
-   * {@code top} is the replica's highest certified bundle, and {@code nowQuacked} its quack
-   * frontier.
+   * {@code top} is the replica's highest certified bundle, and {@code nowQuacked} the number up to
+   * which all bundles have a quack.
    */
   void onStep(long top, long nowQuacked, long now) {
     if (nowQuacked > quacked) {

@@ -7,10 +7,11 @@ import java.util.List;
 import java.util.function.ToIntFunction;
 
 /**
- * Decides which replicas may send or receive a bundle in place of its first pair ([DLV-5]). The
- * schedule lists each bundle's senders and receivers in order. A replica may act as a substitute
- * only if all replicas before it in that list have been disconnected from the sender at some time
- * since shortly before the bundle was finalized.
+ * Decides which replicas may send or receive a bundle in place of its first pair, the sender and
+ * receiver that are scheduled for its first transmission ([DLV-5]). The schedule lists each
+ * bundle's senders and receivers in order. A replica may act as a substitute only if all replicas
+ * before it in that list have been disconnected from the sender at some time since shortly before
+ * the bundle was finalized.
  */
 final class Substitutes {
   /**
@@ -23,8 +24,8 @@ final class Substitutes {
   private Substitutes() {}
 
   /**
-   * Returns whether {@code from} may send the bundle to {@code to} in place of the bundle's first
-   * pair, because the replicas scheduled before them were disconnected.
+   * Returns whether {@code from} may send the bundle to {@code to} in place of the scheduled first
+   * sender and receiver, because the replicas scheduled before them were disconnected.
    */
   static boolean isSubstitute(SimReplica from, int to, long sequence) {
     ChainPair pair = from.pair();

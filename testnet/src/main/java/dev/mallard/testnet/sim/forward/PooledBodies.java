@@ -15,8 +15,9 @@ import java.util.function.UnaryOperator;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Gives a simulated replica pooled bundle bodies, as a socket does, and the rest of the simulator
- * lasting copies. A replica that sends or stores a body after its release therefore halts.
+ * Gives a simulated replica bundle bodies in pooled buffers, as a real socket does. The rest of the
+ * simulator gets copies, which stay valid. A replica that sends or stores a body after releasing
+ * its buffer therefore halts, which reveals the bug.
  */
 public final class PooledBodies {
   private PooledBodies() {}

@@ -30,9 +30,9 @@ final class CollectorMutants {
   }
 
   /**
-   * Returns a mutant that, in a validator set with collectors, sends attestations only to peers
-   * whose rank satisfies {@code ranks}. A peer's rank is its position in the bundle's list of
-   * collectors, or -1 if it is not in the list.
+   * Returns a mutant that sends attestations only to peers whose rank satisfies {@code ranks}. It
+   * affects validator sets with collectors, the replicas that gather a bundle's attestations. A
+   * peer's rank is its position in the bundle's list of collectors, or -1 if it is not in the list.
    */
   static Mutant attestingTo(IntPredicate ranks) {
     return MessageMutants.sending((from, to, message) ->

@@ -8,7 +8,7 @@ import dev.mallard.testnet.sim.world.Mutant;
 import java.util.List;
 import java.util.Map;
 
-/** Mutants of congestion control. */
+/** Mutants (deliberate bugs) of congestion control. */
 final class FlowMutants {
   private FlowMutants() {}
 

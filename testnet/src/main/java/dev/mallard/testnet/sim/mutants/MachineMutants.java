@@ -178,7 +178,10 @@ final class MachineMutants {
                 .toList());
   }
 
-  /** Returns a schedule in which the first pair makes every resend. */
+  /**
+   * Returns a schedule in which the sender and receiver of a bundle's first transmission also make
+   * every resend.
+   */
   static Schedule firstPairOnly(Schedule original) {
     return pairs(original, pairs -> pairs.subList(0, 1));
   }

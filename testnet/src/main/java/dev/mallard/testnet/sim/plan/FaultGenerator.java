@@ -45,8 +45,9 @@ final class FaultGenerator {
     }
     draft.faults.addAll(faults(faultFree, draft.byzantine));
     if (draft.seed % (2 * PlanGenerator.COLLECTORS_ONE_IN) == 1) {
-      // In half of the runs with collectors, all Byzantine replicas equivocate, to test that
-      // conflicting attestations are relayed.
+      // Collectors are the replicas that gather a bundle's attestations. In half of the runs that
+      // use them, all Byzantine replicas equivocate, to test that conflicting attestations are
+      // relayed.
       addToByzantine(draft, Misbehaviour.EQUIVOCATES);
     }
     if (Math.floorMod(draft.seed, EPOCHS_ONE_IN) == EPOCHS_ONE_IN - 1 && !kinds.isEmpty()) {
@@ -232,8 +233,8 @@ final class FaultGenerator {
 
   /**
    * Adds a fault in which the remote validator sets that one chain trusts expire, unless that makes
-   * the plan invalid. All other chains start a new epoch at the moment of expiry, because the
-   * chain's council can replace an expired set only with a newer one.
+   * the plan invalid. All other chains start a new epoch at the moment of expiry, because an
+   * expired set can be replaced only with a newer one.
    */
   private static void addTablesEnd(PlanBuilder draft, Random epochRandom) {
     int council = epochRandom.nextInt(draft.sides.size());

@@ -34,7 +34,7 @@ public enum Misbehaviour {
   MUTATES,
   /** Never sends a bundle to the remote chain, even when it is scheduled to. */
   SILENT_SENDER,
-  /** Sends no attestations and does not act as a collector. */
+  /** Sends no attestations, and does not gather those of its peers into certificates for them. */
   NO_ATTESTATIONS,
   /** Signs two different accumulators for the same bundle. */
   EQUIVOCATES,

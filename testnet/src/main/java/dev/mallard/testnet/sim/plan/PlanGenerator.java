@@ -42,7 +42,10 @@ public final class PlanGenerator {
   /** One run in this many may have chains that produce blocks on demand. */
   private static final int ON_DEMAND_ONE_IN = 11;
 
-  /** One run in this many uses collectors even in small validator sets. */
+  /**
+   * One run in this many sends attestations through collectors, the replicas that gather them into
+   * certificates, even in small validator sets.
+   */
   static final int COLLECTORS_ONE_IN = 3;
 
   /** One run in this many is overloaded, unless it has too many nodes to be simulated quickly. */
@@ -230,7 +233,10 @@ public final class PlanGenerator {
         1 + random.nextInt(32));
   }
 
-  /** Derives the use of collectors from the seed, without consuming a random number. */
+  /**
+   * Decides from the seed whether small validator sets also gather attestations at a few replicas
+   * (collectors). No random number is consumed.
+   */
   private WirePlan wire() {
     boolean hasCollectors = Math.floorMod(seed, COLLECTORS_ONE_IN) == 1;
     return hasCollectors ? new WirePlan(1) : WirePlan.CURRENT;

@@ -94,7 +94,7 @@ public record SimPlan(
 
   /**
    * Returns whether the first validator set of the chain with index {@code side} is large enough to
-   * use collectors ([CERT-4]).
+   * use collectors, the replicas that gather a bundle's attestations for their peers ([CERT-4]).
    */
   public boolean hasCollectors(int side) {
     return table(side).size() > wire.allToAllMax();
@@ -200,8 +200,8 @@ public record SimPlan(
   }
 
   /**
-   * Returns the number of bundles in a delivery turn. It is 1 to 8 instead of a real node's 64, so
-   * that a run has many turns.
+   * Returns the number of consecutive bundles that one replica submits to the Inbox in its turn. It
+   * is 1 to 8 instead of a real node's 64, so that a run has many turns.
    */
   public int turnBundles() {
     return 1 + Math.floorMod(seed, 8);

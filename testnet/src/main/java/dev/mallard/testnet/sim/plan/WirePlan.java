@@ -4,8 +4,9 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.mallard.picsou.internal.certify.Routing;
 
 /**
- * The threshold for using collectors. Plans that release 0.5.0 saved also have the property {@code
- * releasedEvery}, which simulated nodes without collectors, and is ignored.
+ * The validator set size above which attestations go only to collectors, the few replicas that
+ * gather them into a bundle's certificate. Plans that release 0.5.0 saved also have the property
+ * {@code releasedEvery}, which simulated nodes without collectors, and is ignored.
  *
  * @param allToAllMax the size of the largest validator set in which attestations go to every local
  *     peer; larger sets use collectors

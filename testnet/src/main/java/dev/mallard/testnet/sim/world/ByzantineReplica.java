@@ -139,8 +139,8 @@ final class ByzantineReplica {
   }
 
   /**
-   * Applies this replica's misbehaviours to a quack that it shares as a collector ([QUACK-3]).
-   * Returns the original or a falsified message, or null to withhold it.
+   * Applies this replica's misbehaviours to a quack that it has assembled from acks and shares with
+   * a local peer ([QUACK-3]). Returns the original or a falsified message, or null to withhold it.
    */
   private @Nullable PeerMessage quack(int to, PeerMessage.QuackMessage message) {
     if (has(Misbehaviour.NO_ACKS) || (has(Misbehaviour.SINGLE_BROADCAST) && to % 3 != 0)) {
@@ -178,8 +178,9 @@ final class ByzantineReplica {
   }
 
   /**
-   * Applies this replica's misbehaviours to a certificate that it shares as a collector ([CERT-4]).
-   * Returns the original or a falsified message, or null to withhold it.
+   * Applies this replica's misbehaviours to a certificate that it has assembled from attestations
+   * and shares with a local peer ([CERT-4]). Returns the original or a falsified message, or null
+   * to withhold it.
    */
   private @Nullable PeerMessage certificate(int to, PeerMessage.CertificateMessage message) {
     if (has(Misbehaviour.NO_ATTESTATIONS) || (has(Misbehaviour.SINGLE_BROADCAST) && to % 3 != 0)) {

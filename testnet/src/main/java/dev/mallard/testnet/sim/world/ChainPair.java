@@ -48,8 +48,8 @@ public final class ChainPair {
   private final SupplyInvariant supply;
 
   /**
-   * The interval at which a simulated council, waiting to replace an expired remote validator set,
-   * checks whether the remote chain has a newer set.
+   * The interval at which a chain's simulated administrator (its council), waiting to replace an
+   * expired remote validator set, checks whether the remote chain has a newer set.
    */
   private static final long COUNCIL_POLL_MILLIS = 500;
 
@@ -150,9 +150,9 @@ public final class ChainPair {
   }
 
   /**
-   * Makes one chain's council replace the expired remote validator set in its Inbox, as soon as the
-   * remote chain has a newer set. {@code council} is the index of the council's chain among all
-   * chains of the simulation.
+   * Makes one chain's administrator (its council) replace the expired remote validator set in its
+   * Inbox, as soon as the remote chain has a newer set. {@code council} is the index of that chain
+   * among all chains of the simulation.
    */
   void renewTable(int council) {
     VirtualContracts here = contracts(sideOf(council));

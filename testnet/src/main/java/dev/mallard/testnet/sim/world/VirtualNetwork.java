@@ -190,7 +190,10 @@ final class VirtualNetwork {
       this.incoming = Stream.generate(() -> new FairQueue(time)).limit(nodes).toList();
     }
 
-    /** Starts a limit. Where limits overlap, the newest applies. */
+    /**
+     * Starts to limit the nodes' bandwidth and signature speed. If several limits are active, the
+     * newest applies.
+     */
     void limit(Fault.Overload load) {
       limits.add(load);
     }
@@ -203,7 +206,10 @@ final class VirtualNetwork {
       }
     }
 
-    /** Runs {@code done} once both nodes have spent their time on the message. */
+    /**
+     * Runs {@code done} once the sender has spent the time to send the message, and the receiver
+     * the time to receive it and verify its signatures.
+     */
     void carry(int from, int to, PeerMessage message, Runnable done) {
       if (limits.isEmpty()) {
         done.run();
