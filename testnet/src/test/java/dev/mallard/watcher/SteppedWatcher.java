@@ -27,7 +27,7 @@ public final class SteppedWatcher implements AutoCloseable {
   private final NetworkWatch watch;
   private Instant now;
 
-  /** Creates a watcher that pauses only on proof. */
+  /** Creates a watcher that pauses payouts only when it has proven a forgery. */
   public SteppedWatcher(
       Path folder,
       Chains chains,
@@ -39,7 +39,10 @@ public final class SteppedWatcher implements AutoCloseable {
     this(folder, chains, sides, quorum, headAgeMax, Optional.empty(), start);
   }
 
-  /** Creates a watcher that also pauses once entries were unchecked for the given time. */
+  /**
+   * Creates a watcher that also pauses payouts when it could neither confirm nor refute accepted
+   * entries for the time {@code pauseUnchecked}.
+   */
   public SteppedWatcher(
       Path folder,
       Chains chains,
@@ -52,7 +55,10 @@ public final class SteppedWatcher implements AutoCloseable {
     this(folder, chains, sides, settings(quorum, headAgeMax, pauseUnchecked), start);
   }
 
-  /** Creates a watcher of two chains that expects some shortfalls. */
+  /**
+   * Creates a watcher of two chains that raises no alert for the acknowledged shortfalls of locked
+   * tokens.
+   */
   public SteppedWatcher(
       Path folder,
       Chains chains,
@@ -124,13 +130,19 @@ public final class SteppedWatcher implements AutoCloseable {
     return watch.state().auditedAt();
   }
 
-  /** Returns the streams that a quorum has shown. */
+  /**
+   * Returns the names of the watched streams. Omits a stream until a quorum of its destination's
+   * RPC endpoints has responded.
+   */
   public Set<String> streams() {
     return new WatchRoutes(watch::state, context.alerts())
         .status().streams().stream().map(StreamWatch.Status::stream).collect(Collectors.toSet());
   }
 
-  /** Returns the number of verified entries of each stream that a quorum has shown. */
+  /**
+   * Returns how many entries the watcher has verified in each stream. Omits a stream until a quorum
+   * of its destination's RPC endpoints has responded.
+   */
   public Map<String, Long> verified() {
     return new WatchRoutes(watch::state, context.alerts())
         .status().streams().stream()

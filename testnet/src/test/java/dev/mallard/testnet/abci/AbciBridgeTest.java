@@ -69,8 +69,9 @@ final class AbciBridgeTest {
   }
 
   /**
-   * Moves validator 0, whose signature each certificate needs, to a proxy and from there to the
-   * chain node of validator 1.
+   * Reloads the bridge node of validator 0, whose signature each certificate needs, first with a
+   * proxy as its RPC and then with the chain node of validator 1. Asserts that a reload back to the
+   * closed proxy is refused.
    */
   private void retireRpc(AbciChain chain) throws IOException {
     URI retired;

@@ -19,8 +19,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Runs the demo on four algods and anvil, and then the other commands on the network that it
- * leaves.
+ * Runs the demo on four algods and anvil. Then tests other commands on the network that the demo
+ * leaves running.
  */
 @Tag("clients")
 final class AlgorandDemoTest {

@@ -20,7 +20,10 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 final class CliReference {
   private static final int WIDTH = 110;
 
-  /** An option is described only once if this many commands give it the same help. */
+  /**
+   * If at least this many commands give an option the same help text, the page describes it once,
+   * as a common option.
+   */
   private static final int COMMON_USES_MIN = 4;
 
   private static final String INTRODUCTION =
@@ -90,7 +93,7 @@ final class CliReference {
     return ReferencePages.row(Integer.toString(code), meaning);
   }
 
-  /** Returns the most frequent meaning of each option that many commands share. */
+  /** Returns the options that many commands share, each with its most frequent help text. */
   private static List<OptionSpec> commonOptions(CommandLine root) {
     Map<String, OptionSpec> common = new TreeMap<>();
     tree(root)

@@ -95,7 +95,10 @@ final class CommandTreeTest {
       return List.of(types).contains(spec.auxiliaryTypes()[0]);
     }
 
-    /** Returns whether its converter is the given class or one nested in it. */
+    /**
+     * Returns whether one of this argument's converters is the given class, or is nested in that
+     * class.
+     */
     boolean uses(Class<?> converter) {
       return Stream.of(spec.converters())
           .anyMatch(used -> used.getClass().getNestHost() == converter);
@@ -138,7 +141,8 @@ final class CommandTreeTest {
 
   @Test
   void everyChainIdMayBeAName() {
-    // Ledgers have no names, deploy assigns an id, and the simulators' --from is a seed.
+    // These arguments take no chain name: ledgers have no names, deploy's --chain-id assigns a new
+    // id, and the --from of sim and campaign is a seed.
     String exempt = "(ledger|mirror|reconcile) .*|deploy --chain-id|(sim|campaign) --from";
     List<String> lacking =
         Argument.all()

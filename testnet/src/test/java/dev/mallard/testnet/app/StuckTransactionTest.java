@@ -26,7 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests a load generator's transactions against an anvil that queues them for no reason. */
+/**
+ * Tests that a load generator's transactions are mined even if anvil wrongly queues one of them, as
+ * if an earlier nonce were missing.
+ */
 final class StuckTransactionTest {
   private static final String RECIPIENT = "0x" + "12".repeat(20);
 
@@ -92,7 +95,10 @@ final class StuckTransactionTest {
     assertThrows(UnconfirmedException.class, this::pay);
   }
 
-  /** Lets anvil see an outdated nonce while it admits the next transaction, as in its race. */
+  /**
+   * Returns a rule that reproduces a race in anvil once: anvil sees an outdated account nonce while
+   * it admits the next transaction, and therefore leaves that transaction queued.
+   */
   private DialectProxy.Rule stickOnce() {
     AtomicBoolean isDone = new AtomicBoolean();
     return call -> {

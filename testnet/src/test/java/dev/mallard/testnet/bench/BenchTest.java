@@ -94,8 +94,9 @@ final class BenchTest {
   }
 
   /**
-   * Answers measurements with the given rates, and is interrupted when they run out. Clusters of
-   * four only warm up.
+   * Runs the benchmark with fake measurements that return the given rates in order, and interrupts
+   * it when they run out. Measurements with four replicas are only warm-ups, and use none of the
+   * rates.
    */
   private BenchReport run(Bench bench, double... rates) throws Exception {
     var next = Arrays.stream(rates).iterator();
@@ -220,7 +221,10 @@ final class BenchTest {
             List.of(topic), List.of(protocol), List.of(19), OptionalInt.of(1), true));
   }
 
-  /** The fake keeps up with any load up to its capacity, and delivers 100 messages/s beyond it. */
+  /**
+   * The fake protocol delivers any offered load up to its capacity. Under a higher load, it
+   * collapses to 100 messages/s.
+   */
   @ParameterizedTest
   @CsvSource({"100, 1.00, 3, 200", "120, 0.87, 4, 230", "190, 0.67, 5, 299", "500, 0.22, 6, 897"})
   void overloadFindsThePeakBeforeACollapse(
@@ -278,7 +282,8 @@ final class BenchTest {
             .map(BenchPlan.Task::cell)
             .toList();
     assertEquals(4, repeated.stream().filter(cell -> cell.load() == Load.OVERLOAD).count());
-    // Seven protocols at two sizes, and with 19 replicas two on loopback and one on limited NICs.
+    // Seven protocols run at two cluster sizes. With 19 replicas, there are also two measurements
+    // on loopback and one on rate-limited NICs.
     assertEquals(17, repeated.stream().filter(cell -> cell.load() == Load.UNLIMITED).count());
   }
 
@@ -332,7 +337,8 @@ final class BenchTest {
                 _ -> (_, _) -> reading((double) runs.incrementAndGet()),
                 includesLatency ->
                     new BenchReport.RealPath(1, 2, 1, 1, includesLatency ? 700 : 0, 0));
-    // Ten protocols at two sizes. Mallard's five and the durable baseline get two warm-ups each.
+    // Ten protocols run at two cluster sizes. Six of them, Mallard's five variants and the durable
+    // baseline, also get two warm-up runs each.
     assertEquals(10 * 2 + 2 * 6, runs.get());
     assertPrints(report, "isolated transfers: not measured");
     assertPrints(report, "given up: the latency of single transfers");

@@ -270,7 +270,10 @@ final class CampaignTest {
     requireClean(schedule(Cadence.PERIODIC, 1, 1, 1, fault(Part.HEAD, Mode.LAG, 200, 33, 6_000)));
   }
 
-  /** Variants 0 and 2 rise before a transaction arrives, and 1 and 5 while it is pending. */
+  /**
+   * In variants 0 and 2, the chain's minimum gas limit rises between a transaction's gas estimate
+   * and its arrival in the pool. In variants 1 and 5, it rises while the transaction is pending.
+   */
   @ParameterizedTest
   @ValueSource(longs = {0, 1, 2, 5})
   void deliveriesFollowARisingGasMinimum(long variant) {
@@ -299,7 +302,10 @@ final class CampaignTest {
             fault(Part.RESTART, Mode.ERROR, 150, 100, 0)));
   }
 
-  /** Returns the trace of a run that holds all properties. */
+  /**
+   * Runs a schedule, asserts that the run violates none of the campaign's properties, and returns
+   * its trace.
+   */
   private static List<String> cleanTrace(Schedule schedule) {
     List<String> trace = new ArrayList<>();
     assertEquals(Optional.empty(), CampaignRun.run(schedule, trace::add).failure());
@@ -310,7 +316,10 @@ final class CampaignTest {
     return trace.stream().filter(line -> line.contains(text)).toList();
   }
 
-  /** Silence, an outage, a refusal, another key's signature, and a response without one. */
+  /**
+   * The cases are a remote signer that hangs, is unreachable, refuses to sign, signs with another
+   * key, and responds without a signature.
+   */
   @ParameterizedTest
   @CsvSource({"STALL, 0", "ERROR, 0", "ERROR, 1", "WRONG, 0", "WRONG, 1"})
   void aFailingSignerIsNamedAndNeedsNoRestart(Mode mode, long variant) {
@@ -319,7 +328,10 @@ final class CampaignTest {
     assertFalse(lines(trace, "signer: the signer at").isEmpty());
   }
 
-  /** The stuck request returns late, shortly before the run would end. */
+  /**
+   * The fault makes a request of the node hang. Its response still arrives, shortly before the run
+   * would end.
+   */
   @ParameterizedTest
   @CsvSource({"STUCK_FOLLOWER, follower", "STUCK_SUBMITTER, submitter"})
   void onlyTheWatchdogCuresAPlantedStall(Part part, String name) {
@@ -356,7 +368,10 @@ final class CampaignTest {
     assertEquals(List.of(), lines(cleanTrace(schedule.withWatchdog(60)), " rebuilds its "));
   }
 
-  /** From inside the node, these faults look like stale state. */
+  /**
+   * These faults lie outside the node, but to the node they look as if one of its own parts were
+   * stuck on stale state.
+   */
   @ParameterizedTest
   @CsvSource({
     "HALT, STALL, follower",

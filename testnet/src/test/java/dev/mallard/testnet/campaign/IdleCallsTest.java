@@ -68,8 +68,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Counts the JSON-RPC calls with which a node follows an idle chain with 12 s blocks, in virtual
- * time: those of the follower, its sweep of finalized blocks, the endpoint checks, the account's
- * balance and the unfinalized blocks.
+ * time. It counts the calls of the chain follower and the endpoint checks, and the reads of the
+ * account's balance and of unfinalized blocks. It also counts the sweep, a periodic log query that
+ * finds released payouts and retried messages in blocks without a delivery.
  */
 final class IdleCallsTest implements RpcEnvironment, RpcEnvironment.Timer, NodeClock, LinkListener {
   private static final int BLOCK_MILLIS = 12_000;
@@ -79,10 +80,16 @@ final class IdleCallsTest implements RpcEnvironment, RpcEnvironment.Timer, NodeC
 
   private static final BridgeAddress TOKEN_BRIDGE = BridgeAddress.fromHex("0x" + "a4".repeat(20));
 
-  /** The daily calls of the sweep, as docs/reference/CHAIN_COSTS.md gives them. */
+  /**
+   * The daily RPC calls of the sweep, which searches blocks without a delivery for released payouts
+   * and retried messages. The figure is from docs/reference/CHAIN_COSTS.md.
+   */
   private static final int SWEEP_CALLS = 2_160;
 
-  /** The daily calls that are left to the registry's duties, governance and the other watches. */
+  /**
+   * The daily RPC calls allowed for the work that this test does not run: a node's duties towards
+   * the StakeRegistry, and its polls of governance and other state.
+   */
   private static final int OTHER_CALLS = 22_000 - SWEEP_CALLS;
 
   private final Map<String, Long> calls = new TreeMap<>();
@@ -210,7 +217,10 @@ final class IdleCallsTest implements RpcEnvironment, RpcEnvironment.Timer, NodeC
     requireCallsAndLatency(finalityDepth, hasWebSocket, callsMax);
   }
 
-  /** A sweep has ten or eleven new blocks, and also covers those of the sweep before it. */
+  /**
+   * Each sweep, the periodic log query for released payouts and retries, covers ten or eleven new
+   * blocks and again the blocks of the previous sweep.
+   */
   @ParameterizedTest
   @CsvSource({"2000, 1", "11, 1", "6, 2", "3, 4"})
   void theSweepAddsItsDocumentedCalls(int logRange, int queriesOfNewBlocks) {
@@ -255,7 +265,10 @@ final class IdleCallsTest implements RpcEnvironment, RpcEnvironment.Timer, NodeC
     assertTrue(readMillis > 0, "the message is read in the first poll after it is final");
   }
 
-  /** Such chains usually have a stake module, whose reads need the calls that are saved here. */
+  /**
+   * Chains with instant finality usually have a staking module. Reading that module takes further
+   * RPC calls, which this saving makes up for.
+   */
   @Test
   void instantFinalitySavesACallForEachBlock() {
     profile = ChainProfile.INSTANT;

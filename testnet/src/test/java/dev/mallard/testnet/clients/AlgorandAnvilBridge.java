@@ -72,11 +72,13 @@ final class AlgorandAnvilBridge implements AutoCloseable {
   }
 
   /**
-   * Starts a validator's node on each chain. The first one prefers the algod that may be killed.
+   * Starts a validator's bridge node on each chain. The Algorand node of validator 0 prefers the
+   * algod that tests kill.
    */
   void start(int validator) throws IOException {
     int preferred = validator == 0 ? AlgorandNetwork.SMALLEST : validator;
-    // Validator 1 needs two of three algods, and tests kill its first.
+    // Validator 1 requires two of its three algods to agree. Tests kill the first algod in its
+    // list.
     String settings =
         validator == 1
             ? algorand.chainSettings(List.of(AlgorandNetwork.SMALLEST, 1, 0), 2)

@@ -183,15 +183,17 @@ final class AlgorandAnvilTest {
 
       network.kill(AlgorandNetwork.SMALLEST);
       awaitFurtherMessages();
-      // The first bridge node can only be ready through its second algod.
+      // Validator 0's first algod is dead, so its bridge node is ready only if it has failed over
+      // to its second algod.
       bridge.awaitReady();
       network.restart(AlgorandNetwork.SMALLEST);
       awaitFurtherMessages();
     }
 
     /**
-     * Kills all of Algorand's bridge nodes while an entry is pending. Its sender gets an answer
-     * only if they have kept the payload, and otherwise a cancellation.
+     * Kills all of Algorand's bridge nodes while an entry is accepted but not yet executed. The
+     * entry's sender gets a response only if the nodes still have the payload after their restart.
+     * Otherwise the entry would be cancelled.
      */
     void crashAllNodesWithPendingEntry() throws IOException {
       Sent failing = sendFromEvm(algorand.greeter(), TOO_LONG_TO_GREET, FAILED);
@@ -212,8 +214,8 @@ final class AlgorandAnvilTest {
       bridge.await(
           "every entry to be settled",
           () -> {
-            // An entry that is settled between the reads can cause another, so the counts are
-            // read both first and last.
+            // Executing an entry between these reads can create a new entry, such as a receipt. The
+            // numbers of sent entries are therefore read both first and last.
             long toEvm = algorand.stream().count();
             long toAlgorand = evm.sent().size();
             return evm.executed().size() >= toEvm
@@ -296,7 +298,10 @@ final class AlgorandAnvilTest {
       assertTrue(algorand.payFees(busiest.getKey()) > busiest.getValue(), "its fees and its share");
     }
 
-    /** Returns the outcome of each entry of a stream. System entries must all be executed. */
+    /**
+     * Returns the expected outcome of each entry of a stream. Entries that are not among the test's
+     * messages, such as receipts, must all be executed.
+     */
     private static List<Map.Entry<Long, Outcome>> outcomes(
         Map<Long, Expected> messages, long count) {
       Expected system = new Expected(EXECUTED, Bytes.EMPTY);
@@ -347,7 +352,10 @@ final class AlgorandAnvilTest {
       return sendFromEvm(algorand.greeter(), utf8("to Algorand " + fromEvm.size()), EXECUTED);
     }
 
-    /** A message that must fail asks only for a receipt, and any other for an answer too. */
+    /**
+     * Sends a message from the EVM chain, and records its expected outcome. A message that must
+     * fail asks only for a receipt. Any other message also asks for the recipient's response.
+     */
     private Sent sendFromEvm(BridgeAddress recipient, Bytes payload, Outcome outcome)
         throws IOException {
       Sent sent =

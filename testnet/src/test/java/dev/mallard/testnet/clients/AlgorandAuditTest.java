@@ -106,7 +106,8 @@ final class AlgorandAuditTest extends AlgorandAuditTestBase {
     deliverAll();
     assertAfterPruning(ALGO, InFlight.CLAIMS, 2);
 
-    // The last two cancellations find the reserve empty, and are kept without a box.
+    // Algorand stores each incoming cancellation in a box, paid from a reserve of ALGO. The last
+    // two cancellations find that reserve empty, and go onto the Outbox's overflow stack instead.
     long more =
         bridge.algorand.reader().stream(EVM).orElseThrow().value().reserve() / Deposits.KEPT_ENTRY
             + 2;
@@ -146,7 +147,8 @@ final class AlgorandAuditTest extends AlgorandAuditTestBase {
     node.order("evm_mine");
     assertAfterPruning(ALGO, InFlight.RETRIES, 2);
 
-    // Another transfer takes the asset's whole reserve before the refund arrives.
+    // Before the refund arrives, another transfer takes all units of the wrapped asset that the
+    // TokenBridge still has available.
     toEvm(ETHER, 3, Fate.FAILS);
     node.order("anvil_setBalance", EVM_USER.toHex(), "0x" + "f".repeat(30));
     BigInteger scale = BigInteger.TEN.pow(10);
@@ -242,7 +244,10 @@ final class AlgorandAuditTest extends AlgorandAuditTestBase {
     cli.run(AUDIT).succeeds("were not checked for a reorg", "--node");
   }
 
-  /** Certifies a new transfer with the hash of the block at an offset from its own. */
+  /**
+   * Sends a transfer, and has Algorand accept it with a certificate that names the hash of the
+   * block {@code offset} blocks after the transfer's own.
+   */
   private void acceptWithHashOfBlock(int offset) throws IOException {
     long index = toAlgorand(ETHER, 1, Fate.ARRIVES).index();
     SentSearch.Sent sent = bridge.evm.sent().getLast();
@@ -262,7 +267,10 @@ final class AlgorandAuditTest extends AlgorandAuditTestBase {
                 sent.acc())));
   }
 
-  /** Settles the newest claim, which is for a transfer's cancelled refund. */
+  /**
+   * Settles the newest claim on the EVM chain by proving that the given transfer was sent. The
+   * claim was opened when the transfer's refund was cancelled.
+   */
   private void claimOnEvm(OutboxEntry transfer) throws IOException {
     WritableChain chain = bridge.evmChain();
     byte[] cause =

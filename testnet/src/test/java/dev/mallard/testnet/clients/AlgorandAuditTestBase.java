@@ -110,7 +110,7 @@ abstract class AlgorandAuditTestBase extends ManualBridgeTestBase {
     bridge.deliverToAlgorand();
   }
 
-  /** Leaves the EVM chain's new entries pending on Algorand, and returns them. */
+  /** Has Algorand accept the EVM chain's new entries without executing them, and returns them. */
   List<OutboxEntry> acceptAll() throws IOException {
     List<OutboxEntry> entries =
         bridge.evm.sent().stream()
@@ -129,7 +129,7 @@ abstract class AlgorandAuditTestBase extends ManualBridgeTestBase {
     }
   }
 
-  /** Hides every block in which anything has happened. */
+  /** Makes the proxy hide all Algorand blocks so far, as an algod does that has pruned them. */
   void prune() throws IOException {
     algod.makeBlock();
     proxy.oldestBlock = algod.client().status().lastRound();

@@ -32,7 +32,10 @@ final class AlgorandAuditWalkTest extends AlgorandAuditTestBase {
   private static final long SEED = Seeds.one(1);
   private static final int STEPS = 80;
 
-  /** A cancelled refund needs a claim on each chain, and its payout may wait for a release. */
+  /**
+   * The number of times that the test runs the claims. A cancelled refund needs a claim on each
+   * chain, and its payout may then still wait to be released.
+   */
   private static final int CLAIM_ROUNDS = 4;
 
   private final Random random = new Random(SEED);
@@ -87,7 +90,10 @@ final class AlgorandAuditWalkTest extends AlgorandAuditTestBase {
     }
   }
 
-  /** Settles most pending entries, out of order. */
+  /**
+   * Executes about two thirds of the entries that are pending on Algorand, in random order. For
+   * {@code GIVE_UP}, it lets their time for execution pass and gives them up instead.
+   */
   private void settleSome(Step how) throws IOException {
     pending.addAll(acceptAll());
     Collections.shuffle(pending, random);

@@ -52,7 +52,8 @@ final class AlgorandForgeryTest extends AlgorandAuditTestBase {
     String theft = forgeOnAlgorand(List.of(withAmount(exit, amount(ALGO, 299))));
     asAdmin(1, resume, "can cause more payouts", RUNBOOK);
 
-    // The escrow is empty, so this refund waits without funds until the theft is cancelled.
+    // The forged payout has emptied the escrow, so this forged refund cannot be funded until that
+    // payout is cancelled.
     forgeOnAlgorand(
         List.of(ForgedValues.failure(1, deposit.sender(), deposit.payload()), expiredSet(2)));
     cli.run(AUDIT).fails(EXPIRY);
@@ -131,7 +132,8 @@ final class AlgorandForgeryTest extends AlgorandAuditTestBase {
               .at(bridge.source().count() + 1, 0);
       bridge.accept(set, sequence);
       assertConnectorReads();
-      // The last entry stays pending, as it does if the forgers never show it.
+      // The last entry stays pending, as happens if the forgers never submit its payload for
+      // execution.
       if (sequence != -1) {
         bridge.execute(set);
         assertConnectorReads();
@@ -153,7 +155,10 @@ final class AlgorandForgeryTest extends AlgorandAuditTestBase {
     assertConnectorReads();
   }
 
-  /** The programs cannot settle such an answer, as the runbook says. */
+  /**
+   * Algorand's programs cannot execute a response that is too long for an application call, as
+   * docs/operate/ALGORAND.md says.
+   */
   @Test
   void anAnswerThatIsTooLongForAlgorandStaysPending() throws IOException {
     ForgedValues values = values(toEvm(ETHER, 1, Fate.ARRIVES));
@@ -237,7 +242,10 @@ final class AlgorandForgeryTest extends AlgorandAuditTestBase {
             .toList());
   }
 
-  /** Returns the ID of the last entry. */
+  /**
+   * Has Algorand accept and execute the given forged entries as the stream's next ones, and returns
+   * the ID of the last.
+   */
   private String forgeOnAlgorand(List<OutboxEntry> entries) throws IOException {
     long count = bridge.source().count();
     for (OutboxEntry entry : entries) {

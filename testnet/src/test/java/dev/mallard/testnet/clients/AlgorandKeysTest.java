@@ -153,7 +153,8 @@ final class AlgorandKeysTest extends ManualBridgeTestBase {
     cli.run(add + asAdmin).isUnfinished();
     cli.run(add + bridge.asAdmin).succeeds();
     cli.run(add + asAdmin).succeeds();
-    // The fixture delivers with the administrator's own key.
+    // Undo the rekeying, because the fixture signs its deliveries with the administrator's original
+    // key.
     rekey(AlgorandWallet.signerOf(KEY).signingFor(bridge.admin.address()), bridge.admin.address());
 
     AlgorandWallet holder = bridge.algorand.wallet(new UnrecordedKey(KEY));

@@ -124,7 +124,8 @@ final class AlgorandMessageCommandsTest extends ManualBridgeTestBase {
             "5 ALGO (the native token of chain 4160), from " + holder.address(),
             "mallard claim " + out);
     cli.run("claim " + out + bridge.asAdmin).succeeds();
-    // An undelivered entry is pruned, so a warning precedes the document.
+    // Algod has pruned the block of an undelivered entry, so the command prints a warning before
+    // the JSON.
     String output =
         cli.run("message " + out + " --json")
             .succeeds("was not checked for forged entries: the RPC of")

@@ -85,7 +85,8 @@ final class AlgorandOperationsTest extends ManualBridgeTestBase {
       cli.run(set(100_000)).succeeds("when step 2 is due");
       assertEquals(expected, stream().price());
     }
-    // The pause sends the first entry, and postpones a move of the range.
+    // The pause sends the stream's first entry, and postpones the next move of the range within
+    // which the message price may be set.
     cli.run("pause --at 4160" + bridge.asAdmin).succeeds();
     for (long expected : List.of(250_002L, 200_001L, 100_000L)) {
       JsonObject step =

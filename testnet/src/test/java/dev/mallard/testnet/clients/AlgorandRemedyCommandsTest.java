@@ -59,7 +59,8 @@ final class AlgorandRemedyCommandsTest extends ManualHolderTestBase {
     cli.run("release --list").succeeds("waits: the bridge is paused until 20");
     deliver(1, bridge.evm.sent().getLast().id(), "is paused for chain 31337");
     bridge.run(List.of(bridge.apps.inbox().resume(bridge.admin, ManualBridge.EVM)));
-    // A rekeyed account, like a mnemonic's, exists only on Algorand.
+    // A key that signs for a rekeyed account has no account on the EVM chain, just as a key from a
+    // mnemonic has none.
     cli.run("claim " + algo + asPayer + " --account " + holder.address())
         .succeeds("this key has no account on chain 31337");
 
@@ -183,7 +184,8 @@ final class AlgorandRemedyCommandsTest extends ManualHolderTestBase {
   }
 
   /**
-   * Replaces the EVM chain's first transfer by one of 1 ALGO to the payer, which a limit delays.
+   * Has Algorand execute a forgery in place of the EVM chain's first transfer. The forgery sends 1
+   * ALGO to the account that pays for commands, and a rate limit delays its payout.
    */
   private void forgeDelayedArrival() throws IOException {
     Bytes thief = Bytes.wrap(ShortAddresses.ofAccount(payer.address()).toBytes());
@@ -313,7 +315,8 @@ final class AlgorandRemedyCommandsTest extends ManualHolderTestBase {
     tokens.asEvmAdmin(
         tokens.contract.cancelRange(ManualTokens.REMOTE, BigInteger.ONE, BigInteger.valueOf(18)));
     tokens.limitOnEvm(ZERO, false);
-    // Claims run newest first, and the reserve pays for 16, so the two oldest overflow.
+    // The command handles the newest claims first. Algorand's reserve of ALGO pays for only 16
+    // storage boxes, so the two oldest claims go onto the Outbox's overflow stack.
     cli.run("claim" + asPayer).succeeds("confirm the cancelled refund");
     deliver(0, bridge.evm.sent().getLast().id());
     OutboxClient.Message filler =

@@ -198,7 +198,8 @@ final class AlgorandReplacementTest extends ManualBridgeTestBase {
     bridge.run(List.of(bridge.apps.inbox().pause(bridge.admin, ManualBridge.EVM)));
     bridge.run(List.of(bridge.apps.inbox().resume(bridge.admin, ManualBridge.EVM)));
     bridge.deliverToEvm();
-    // The pause counts as one notice, and then a whole notice must pass.
+    // The notice period before a validator set may be replaced is one day. The pause counts as
+    // lasting one such period, and a whole further period must then pass.
     bridge.advanceTime(Duration.ofHours(47));
     bridge.beginEpochs();
     asAdmin(1, RENEW + ON_EVM, "would fail", "notice");

@@ -28,7 +28,10 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.web3j.abi.datatypes.Utf8String;
 
-/** Every command that sends on Algorand, each in a state in which it has work to do. */
+/**
+ * A scenario that runs every command that sends transactions on Algorand, each in a state in which
+ * it has work to do.
+ */
 public final class AlgorandStory {
   private static final String FILES = " --chain ./algorand.toml --chain ./evm.toml";
 
@@ -132,7 +135,10 @@ public final class AlgorandStory {
     return tokens.sendToAlgorand(1, BridgeAddress.ZERO, BigInteger.TEN.pow(18), wallet.address());
   }
 
-  /** Sends a transfer that fails, and whose refund misses its window. */
+  /**
+   * Sends a transfer that fails on the EVM chain, and returns its ID. Algorand accepts the refund
+   * but does not execute it in time, so the refund stays stored and unpaid.
+   */
   private MessageId keptRefund() throws IOException {
     MessageId id = tokens.sendToEvm(wallet, 0, 1_000_000, bridge.evm.chain().file().bridge());
     bridge.deliverToEvm();

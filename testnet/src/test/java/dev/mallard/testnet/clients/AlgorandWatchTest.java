@@ -248,7 +248,10 @@ class AlgorandWatchTest extends AlgorandAuditTestBase {
     assertTrue(isPaused(proxied(), ManualBridge.EVM), "the second start has read both chains");
   }
 
-  /** The programs of 0.3.0 still pay a pending transfer after the expiry. */
+  /**
+   * The programs of release 0.3.0 still pay a pending transfer after the validator set that signed
+   * it has expired.
+   */
   @Test
   void aNewWatcherPausesAnExpiredSetOnlyIfItsEntriesCanStillPay() throws IOException {
     toAlgorand(ALGO, 1, Fate.ARRIVES);
@@ -275,7 +278,10 @@ class AlgorandWatchTest extends AlgorandAuditTestBase {
         bridge.algorand.time());
   }
 
-  /** Passes more time than the hour by which anvil's clock is behind algod's. */
+  /**
+   * Advances both chains by two hours, and lets the watcher poll. The step must exceed the hour by
+   * which anvil's clock is behind algod's.
+   */
   private long pollLater(SteppedWatcher stepped) throws IOException {
     bridge.advanceTime(Duration.ofHours(2));
     finalizeEvm();

@@ -123,7 +123,10 @@ record Correspondent(WritableChain chain, RsmId remote, BridgeAddress address) {
     return Bytes.fromHexString(log.getTopics().get(place)).trimLeadingZeros();
   }
 
-  /** Returns an argument of the type {@code bytes}, by its place among those without an index. */
+  /**
+   * Decodes an event argument of the type {@code bytes}, given its position among the non-indexed
+   * arguments.
+   */
   private static Bytes bytes(Log log, int place) {
     Bytes data = Bytes.fromHexString(log.getData());
     int start = data.slice(place * WORD, WORD).trimLeadingZeros().toInt();

@@ -157,7 +157,11 @@ final class GoQuorumSonicTest {
     }
   }
 
-  /** Only a chain with QBFT headers can deploy this adapter. */
+  /**
+   * Checks the constructor arguments that {@code mallard sources} writes for the stake adapter
+   * {@code QbftHeaderStake}. The check is here because only a chain with QBFT headers can deploy
+   * that adapter.
+   */
   private void checkAdapterArguments(BridgeSide quorum, DeployedChain chain) throws IOException {
     quorum.run("sources", quorum.file(), "--out=" + temp);
     String adapter = callView(chain.registry().stakeModule());
@@ -254,7 +258,10 @@ final class GoQuorumSonicTest {
       await("transfer " + index, () -> traffic.sent() > index && traffic.hasArrived(index));
     }
 
-    /** Waits until a node's status names the source of the stake, and says that all is covered. */
+    /**
+     * Waits until a node's status names the given source of stake, and reports that all of the
+     * chain's stake runs a bridge node.
+     */
     void awaitFullCoverage(String stakeSource) {
       await(
           "full coverage in the status of chain " + source.id(),

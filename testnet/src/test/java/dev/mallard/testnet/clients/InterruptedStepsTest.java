@@ -81,7 +81,8 @@ final class InterruptedStepsTest {
       chain.rejectNext();
       run(line, Point.NEVER).fails();
       algod.makeBlock();
-      // Only new bytes are interrupted.
+      // A command is killed only when it sends a transaction that was not sent before. A kill
+      // therefore shows that the repeat built a new group.
       Result repeat = run(line, Point.BEFORE_SENDING);
       if (repeat.isKilled()) {
         rebuilt.add(line);
@@ -103,7 +104,8 @@ final class InterruptedStepsTest {
     }
     chain.hide("/v2/blocks/" + (algod.client().status().lastRound() - 995) + "([/?].*)?");
 
-    // Only new bytes are interrupted.
+    // A command is killed only when it sends a transaction that was not sent before. The kill
+    // therefore shows that this run built a new group.
     assertTrue(run(hold, Point.AFTER_INCLUSION).isKilled());
   }
 

@@ -80,7 +80,10 @@ final class ManualBridge {
   private final DevAlgod algod;
   private final DevChain anvil;
 
-  /** Deploys both sides with a notice of one day, and connects them. */
+  /**
+   * Deploys both sides, and connects them. Replacing a validator set needs a notice period of one
+   * day.
+   */
   ManualBridge(DevAlgod algod, DevChain anvil, ChainClient client, Path folder) throws IOException {
     this(algod, anvil, client, folder, ContractsVersion.CURRENT, Generation.CURRENT);
   }
@@ -129,7 +132,10 @@ final class ManualBridge {
     connect(deployer);
   }
 
-  /** The EVM side makes the calls that a council would propose. */
+  /**
+   * Connects the two chains. On the EVM chain, the administrator directly makes the calls that a
+   * council would otherwise propose.
+   */
   private void connect(Deployer deployer) throws IOException {
     ChainFile file = evm.chain().file();
     cli.run("council call Outbox.open 4160" + asAdmin).succeeds();
@@ -144,8 +150,8 @@ final class ManualBridge {
   }
 
   /**
-   * Returns the EVM side with a new wallet, because commands use up the nonce that an older one
-   * holds.
+   * Returns the EVM side with a newly opened wallet. A wallet caches its nonce, which becomes stale
+   * when a command sends from the same account.
    */
   WritableChain evmChain() throws IOException {
     ChainClient client = evm.chain().chain();
@@ -246,7 +252,9 @@ final class ManualBridge {
     accept(entry, header, entry.index());
   }
 
-  /** Has Algorand accept an entry with any unsigned bundle number. */
+  /**
+   * Has Algorand accept an entry under the given bundle number, which is read as an unsigned value.
+   */
   void accept(OutboxEntry entry, long sequence) throws IOException {
     accept(entry, Hash32.ZERO, sequence);
   }

@@ -55,7 +55,10 @@ abstract class ManualHolderTestBase extends ManualBridgeTestBase {
     return cli.run("deliver " + id + node.option() + asPayer).expect(exitCode, parts).text();
   }
 
-  /** Runs the deliveries that a command has printed, of which there must be one. */
+  /**
+   * Runs each {@code mallard deliver} command that appears in the output, and asserts that there is
+   * at least one.
+   */
   void deliverNext(String output) throws IOException {
     List<String> ids =
         Pattern.compile("mallard deliver (\\S+)")

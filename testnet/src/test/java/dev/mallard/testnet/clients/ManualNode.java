@@ -29,7 +29,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** Serves each entry of a {@link ManualBridge} as a certified bundle. */
+/**
+ * A fake bridge node whose API serves each entry of a {@link ManualBridge} as a certified bundle.
+ */
 final class ManualNode extends FakeBundleNode {
   private final ManualBridge bridge;
   private final UnaryOperator<OutboxEntry> alter;

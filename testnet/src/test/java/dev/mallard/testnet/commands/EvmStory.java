@@ -28,7 +28,10 @@ import java.util.HexFormat;
 import java.util.List;
 import org.web3j.abi.datatypes.Utf8String;
 
-/** Every command that sends on EVM chains, each in a state in which it has work to do. */
+/**
+ * A scenario that runs every command that sends transactions on EVM chains, each in a state in
+ * which it has work to do.
+ */
 public final class EvmStory {
   private static final String RECIPIENT = "0x00000000000000000000000000000000000000ee";
 
@@ -110,7 +113,8 @@ public final class EvmStory {
     run(bridge, "token add " + token + " --from 71 --limit 100" + admin);
     run(bridge, "token limit " + token + " --from 71 --capacity 200 --per-day 200" + admin);
     run(bridge, "token arrival-gas 160000 --to 72" + admin);
-    // The whole balance, so that a repeat cannot pass the checks of a new transfer.
+    // Transfer the whole balance, so that a repeat of the command would fail the balance check if
+    // it were treated as a new transfer.
     run(old, "transfer --amount 10 --deadline 86400 --token " + token + holder);
     run(old, "deliver " + old.a.lastMessageId(old.b) + " --node " + old.node().url() + holder);
     run(
@@ -177,7 +181,10 @@ public final class EvmStory {
             + holder);
   }
 
-  /** Another account creates the contracts, as it must if the issuer is a Safe. */
+  /**
+   * Runs the commands of a token route's issuer. Another account deploys the route's contracts, as
+   * is necessary if the issuer is a Safe.
+   */
   private void issue(TestBridge bridge) throws Exception {
     String route = "--lock 71=native --reserve 72=50 --limit 1";
     run(bridge, "route deploy --issuer " + address(ADMIN) + " " + route + holder);
@@ -227,10 +234,12 @@ public final class EvmStory {
     forger.deliver(List.of(forger.noOpMessage(2), forger.noOpMessage(3)), 2);
     run(bridge, "recover report --from 71 --accept reorg" + holder);
     run(bridge, "recover run --from 71" + admin);
-    // These forgers deliver nothing more, so the notice need not wait for their set to expire.
+    // The forgers deliver nothing more, so end the pause at once. The notice period for replacing
+    // their validator set can then run before that set has expired.
     chains.b.send(destination.bridge(), destination.bridge().setPaused(source.id, false));
     BridgeKey successor = Accounts.key(4);
-    // The cap on new stake admits one wei a week, and the floor is five.
+    // The StakeRegistry admits one wei of new stake a week here, and an epoch needs a total stake
+    // of five wei.
     for (int bond = 1; bond <= 5; bond++) {
       source.join(source.admin(), successor, 701, BigInteger.valueOf(bond));
       advanceTime(Duration.ofDays(7));

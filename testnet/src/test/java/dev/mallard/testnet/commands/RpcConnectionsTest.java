@@ -72,7 +72,8 @@ final class RpcConnectionsTest {
   private static ProcessBuilder mallard(String arguments, Path log, String... jvmOptions) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    // The launcher's arguments shorten the start, but also spare a node its temporary folder.
+    // The launcher's JVM arguments speed up the start. With them a node needs no temporary folder,
+    // so the test of an unwritable temporary folder must omit them.
     String launcher = System.getProperty("mallard.args", "");
     command.addAll(
         launcher.isEmpty() || List.of(jvmOptions).contains(unwritableTemporaryFolder())
@@ -341,7 +342,8 @@ final class RpcConnectionsTest {
             + " --key "
             + chain.key;
     String file = folder.resolve("no-headers").toString();
-    // Anvil is no proxy, so the command fails after its warnings.
+    // The --proxy URL leads to anvil, which is no HTTP proxy, so the command prints its warnings
+    // and then fails.
     assertContains(
         run(
             1,

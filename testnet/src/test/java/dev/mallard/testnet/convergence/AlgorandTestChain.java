@@ -35,7 +35,10 @@ final class AlgorandTestChain implements TestChain {
   static final RsmId ID = new RsmId(4_160);
   static final long UNIT = 1_000;
 
-  /** The EVM chain's unit in its wrapped asset, which has 8 decimals. */
+  /**
+   * One test unit of the EVM chain's native token, in base units of its wrapped asset, which has 8
+   * decimals.
+   */
   private static final long ETHER_UNIT = 10_000;
 
   private static final long FEE_MAX = 100_000_000;
@@ -57,7 +60,8 @@ final class AlgorandTestChain implements TestChain {
     this.algod = DevAlgod.start(this.folder);
     algod.fund(user.address(), 1_000_000 * AlgodChain.ALGO);
     algod.fund(AlgodChain.testAccount(1).address(), 1_000 * AlgodChain.ALGO);
-    // This clock gains a second with each block. It starts ahead of anvil's, which is an hour late.
+    // Algod's clock gains a second with each block. It starts at most 30 minutes behind the wall
+    // clock, and so ahead of anvil's clock, which is an hour behind.
     Instant newest = algod.client().block(algod.client().status().lastRound()).timestamp();
     Duration behind = Duration.between(newest, Instant.now()).minusMinutes(30);
     if (behind.isPositive()) {

@@ -39,10 +39,16 @@ final class Auditor implements AutoCloseable {
   private final Oracle oracle;
   private final Findings findings = new Findings();
 
-  /** For each node, the messages that had ended, in finalized blocks, when it last started. */
+  /**
+   * For each node, the messages that had already reached their final state, in finalized blocks,
+   * when that node last started.
+   */
   private final Map<TestNode, Set<MessageId>> endedBeforeStart = new HashMap<>();
 
-  /** The nodes whose gaps may remain. Their answers must still be complete. */
+  /**
+   * The nodes whose message index may keep gaps, because their RPC has pruned old logs. Their
+   * responses must still be complete.
+   */
   final Set<TestNode> withPrunedRpc = new HashSet<>();
 
   /** Disagreements by their description, each with its cases and the first case's response. */
@@ -95,7 +101,10 @@ final class Auditor implements AutoCloseable {
     this.oracle = bridge.oracle;
   }
 
-  /** Starts a node unless it is running, and checks its first responses, which know the least. */
+  /**
+   * Starts a node unless it is running, and checks its first responses at once, while the node is
+   * most likely to have outdated state.
+   */
   void start(TestNode node) throws IOException {
     if (node.isCurrent()) {
       return;
@@ -108,7 +117,8 @@ final class Auditor implements AutoCloseable {
             .map(facts -> facts.id)
             .collect(Collectors.toSet()));
     bridge.finalizeBlocks();
-    // A node trusts its peers, so they must have polled the blocks that were just finalized.
+    // A starting node trusts what its peers report. Wait until they have polled the blocks that
+    // were just finalized, so that they report nothing outdated.
     Set<MessageId> ended = endedBeforeStart.get(node);
     await(
         "the running nodes have seen the finalized blocks",
@@ -121,7 +131,8 @@ final class Auditor implements AutoCloseable {
   }
 
   /**
-   * Returns whether a node has yet to see the finalized block in which its chain ended a message.
+   * Returns whether the responding node has yet to see the finalized block in which its own chain
+   * executed the message or, on the source, received its receipt.
    */
   private static boolean lagsBehindItsChain(Response response) {
     JsonNode json = response.json();
@@ -160,7 +171,8 @@ final class Auditor implements AutoCloseable {
    */
   void awaitAgreement(String phase) {
     awaitQuiet();
-    // Listings come first, so that they get no help from what a look-up makes a node fetch.
+    // Check the message lists first. A look-up by ID can make a node fetch missing data, which
+    // would hide a gap in its lists.
     awaitNone(found -> compare(phase + ", listed", fromEachNode(this::list), found));
     awaitNone(found -> {
       compare(phase + ", by id", fromEachNode(this::lookUp), found);

@@ -37,12 +37,19 @@ import org.junit.jupiter.api.io.TempDir;
 final class ConvergenceTest {
   private static final long SEED = Seeds.one(1);
 
-  /** The first validator alone can acknowledge and deliver. It needs one more to certify. */
+  /**
+   * The validators' stakes. The first validator alone can form a quack and deliver, but a
+   * certificate needs one more validator.
+   */
   private static final List<Integer> STAKES = List.of(40, 30, 30);
 
   private static final int WAVES = 4;
 
-  /** Nodes warn after a minute. The rest covers the other chain's nodes, which check every 5 s. */
+  /**
+   * How long a message must have been overdue before the test checks the nodes' warnings. Nodes
+   * warn after a minute. The further 10 s leave time for the other chain's nodes, which check every
+   * 5 s.
+   */
   private static final long OVERDUE_SECONDS = 70;
 
   private final Random random = new Random(SEED);
@@ -99,7 +106,8 @@ final class ConvergenceTest {
       }
       auditor.awaitAgreement("with open messages");
 
-      // The stopped nodes know the delays and failures, and miss how they end.
+      // The nodes that stop here have seen the delayed payouts and failed messages, but will miss
+      // the releases, retries and claims that resolve them.
       changeOutages(/* mayLoseFolder= */ false);
       while (!users.open().isEmpty()) {
         users.advance(users.open());
@@ -143,8 +151,8 @@ final class ConvergenceTest {
   }
 
   /**
-   * On each chain, stops one small validator's node, perhaps with the loss of its folder, and
-   * starts the other.
+   * On each chain, picks one of the two validators with little stake at random and stops its node,
+   * perhaps deleting its data folder. The other small validator's node is started.
    */
   private void changeOutages(boolean mayLoseFolder) throws IOException {
     for (TestChain chain : bridge.chains) {

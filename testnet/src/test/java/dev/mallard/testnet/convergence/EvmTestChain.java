@@ -275,7 +275,8 @@ final class EvmTestChain implements TestChain {
       oracle.of(outgoing, refunded.index.longValue()).refund.state = Facts.Payment.PAID;
     }
     for (var delay : TokenBridge.getTransferDelayedEvents(receipt)) {
-      // The event does not name its stream. Users send only native tokens, so those are refunds.
+      // The event does not name its stream. Users send only their own chain's native token, so a
+      // delayed payout of this chain's native token is a refund.
       boolean isRefund = callView(contracts.bridge().delayed(delay.id)).component1().equals(NATIVE);
       long index = delay.index.longValue();
       Facts.Payout payout =

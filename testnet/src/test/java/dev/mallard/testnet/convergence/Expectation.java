@@ -14,8 +14,8 @@ import tools.jackson.databind.JsonNode;
  * The report that {@code openapi.yaml} requires for a message with the given facts. Each comparison
  * returns the differences in words.
  *
- * @param hasCurrentSource whether the source's nodes are known to be newer than 0.3.0, which tells
- *     the destination of neither claims nor unhandled responses
+ * @param hasCurrentSource whether the source's nodes are known to be newer than release 0.3.0,
+ *     whose nodes do not tell the destination about claims or unhandled responses
  */
 record Expectation(Facts facts, boolean isAtSource, boolean hasCurrentSource) {
   /** The statuses on which a client stops waiting, whatever {@code isFinal} says. */
@@ -91,7 +91,8 @@ record Expectation(Facts facts, boolean isAtSource, boolean hasCurrentSource) {
   }
 
   /**
-   * Checks a response at any moment. It may lag behind the facts, but must not report a false end.
+   * Checks a node's response at any moment. The response may lag behind the chains, but any final
+   * state that it reports must be the true one.
    */
   List<String> falseEnd(JsonNode message) {
     List<String> found = new ArrayList<>();
@@ -113,7 +114,10 @@ record Expectation(Facts facts, boolean isAtSource, boolean hasCurrentSource) {
     return found;
   }
 
-  /** Returns whether the message has ended. A cancellation is an end, even before its claim. */
+  /**
+   * Returns whether the message has reached a final state. A cancelled payout counts as final, even
+   * before its refund has been claimed.
+   */
   boolean isFinal() {
     return facts.outcome != null
         && (facts.isCancelled() || !facts.isOpen())

@@ -22,7 +22,7 @@ final class Facts {
   static final class Payout {
     Payment state = Payment.NONE;
 
-    /** The name that the TokenBridge gave the payout when it delayed it. */
+    /** The identifier under which the TokenBridge stored the payout when it delayed it. */
     String key;
 
     void delay(String name) {

@@ -10,7 +10,8 @@ import org.apache.tuweni.bytes.Bytes;
 /** One of two bridged chains, as its users and its administrator see it. Test account 0 is both. */
 interface TestChain extends AutoCloseable {
   /**
-   * The rate limit on payouts. All amounts are in units of which a native token has at least 1,000.
+   * The rate limit on payouts. Like all amounts of this interface, it is in a test unit that is at
+   * most 1/1,000 of a native token.
    */
   long PAYOUT_LIMIT = 50;
 

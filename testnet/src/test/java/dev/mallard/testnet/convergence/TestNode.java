@@ -93,7 +93,9 @@ final class TestNode implements AutoCloseable {
     NetworkFolder.deleteTree(config.dataFolder());
   }
 
-  /** Returns a route's response, or the problem document of a 404 or a 503. */
+  /**
+   * Returns the response to a REST request, or its problem document if the status is 404 or 503.
+   */
   JsonNode get(String path) throws IOException {
     assertTrue(process == null || process.isAlive(), () -> process.logTail());
     try {

@@ -134,14 +134,18 @@ final class Users {
     return id;
   }
 
-  /** Returns the messages that wait for a user or an administrator, oldest first. */
+  /**
+   * Returns the messages that still need a release, a cancellation, a retry or a claim, oldest
+   * first.
+   */
   List<Facts> open() {
     return sent.keySet().stream().map(bridge.oracle::of).filter(Facts::isOpen).toList();
   }
 
   /**
-   * Takes the next step of open messages. No entry may be in flight, because this lifts the rate
-   * limits.
+   * Takes the next step for each of the given messages: a release, a cancellation, a retry or a
+   * claim. No entry may be in flight, because this method lifts the rate limits that should delay
+   * it.
    */
   void advance(List<Facts> messages) throws IOException {
     for (Facts facts : messages) {

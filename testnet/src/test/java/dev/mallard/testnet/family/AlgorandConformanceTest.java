@@ -24,7 +24,7 @@ final class AlgorandConformanceTest extends FamilyConformance {
       algod = AlgorandSetupChain.startAlgod(folder.resolve("algod"));
     }
     AlgorandSetupChain apps = new AlgorandSetupChain(algod, folder, id, account);
-    // The fixture has no TokenBridge, which the command adds.
+    // The fixture deploys no TokenBridge, so run `mallard deploy` to add it.
     mallard(
             "deploy",
             "--rpc=" + apps.chain.file().rpc(),

@@ -91,7 +91,9 @@ final class ContractReadersTest {
 
   @AutoClose private final ListedContracts listed = new ListedContracts(network, A, B);
 
-  /** The result that the wrappers get in place of the chain's. */
+  /**
+   * If present, the generated wrappers receive this call result instead of the chain's real one.
+   */
   private Optional<String> substitute = Optional.empty();
 
   private int compared;
@@ -451,7 +453,9 @@ final class ContractReadersTest {
   }
 
   /**
-   * Also compares results of a fixed size in which one word is set, to its type's largest value.
+   * Compares a reader with its generated wrapper on the chain's real result. If the result has a
+   * fixed size, also compares them on made-up results, in each of which one word has its type's
+   * largest value.
    */
   private <T> void same(View<?> view, RemoteFunctionCall<T> call, Function<T, Object> fields)
       throws Exception {

@@ -208,7 +208,7 @@ abstract class FamilyConformance {
     assertEquals(Optional.empty(), bridge.quoteSending(request, family.traits().accountBytes()));
   }
 
-  /** Fails on a family whose TokenBridge registers no token for a chain that is not connected. */
+  /** Fails if this family can register a token only after the two chains are connected. */
   void requireCanRegister() throws IOException {
     a.chain.tokenBridge().requireCanRegister(b.chain.file());
   }
@@ -404,7 +404,7 @@ abstract class FamilyConformance {
     }
   }
 
-  /** The audit can report a forged set only if the port returns it. */
+  /** An audit can report a forged validator set only if the Inbox's reader returns that set. */
   @Test
   @Order(16)
   void aForeignValidatorSetIsReadAndNotRejected() throws IOException {

@@ -29,7 +29,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Tests prices and estimates on a chain whose minimum price only a replacement pays. */
+/**
+ * Tests message prices and fee estimates on a chain whose minimum gas price is so high that a
+ * transaction offers it only when it is replaced, and not on its first broadcast.
+ */
 @Tag("system")
 final class HiddenMinimumTest {
   private static final long MINIMUM = 500_000_000_000L;
@@ -46,7 +49,8 @@ final class HiddenMinimumTest {
           () -> assertTrue(view.inbox().gasCosts().weiPerGas().longValue() >= MINIMUM, "the price"),
           () -> assertTrue(plan.estimate().fees().longValue() >= MINIMUM, "the estimate"));
 
-      // Another sender's price must not keep an account from sending.
+      // The apparent minimum may only reflect the price that another sender paid. An account that
+      // cannot afford it must therefore still be able to send.
       chain.rpc.order("anvil_setBalance", plan.estimate().payer(), RpcCall.quantity(MINIMUM / 2));
       assertEquals(client.feePerGas(), plan.estimate().fees());
     }

@@ -16,7 +16,10 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Checks that only a command's opening of a chain sends requests, and reports their failure. */
+/**
+ * Checks how a chain with a failing RPC is opened. A family's own {@code open} sends no request,
+ * whereas a command's {@code Chains.open} contacts the RPC and reports its failure.
+ */
 final class UnreachableChainCheck {
   private UnreachableChainCheck() {}
 

@@ -58,7 +58,10 @@ final class ArrivalGasTest {
   private static final String ROUTE =
       "route deploy --lock 81=native --new 82 --name Coin --symbol CN --limit 5";
 
-  /** The {@code messageGas} for two signers at Prague's costs. */
+  /**
+   * The fixed gas that each message pays for ({@code messageGas}), for certificates with two
+   * signers at the gas costs of the Prague fork.
+   */
   private static final long PRAGUE_MESSAGE_GAS = 558_800;
 
   private Path folder;
@@ -185,7 +188,7 @@ final class ArrivalGasTest {
         ROUTE + " --issuer 81=" + safe.address + " --issuer 82=" + recent.b.admin().address();
     assertContains(recent.run(deploy + " --dry-run"), "727520");
     Set<Path> executed = new HashSet<>();
-    // The first round links, and the second opens.
+    // The first pass connects the route's two contracts, and the second opens them for transfers.
     for (int round = 0; round < 2; round++) {
       mallard(recent.line(deploy + " --yes --key " + recent.a.key)).isUnfinished();
       mallard(recent.line(deploy + " --yes --export " + batches + " --account " + safe.address))
@@ -245,7 +248,8 @@ final class ArrivalGasTest {
     assertEquals(tokens(1), balance(b, b.bridge().bridged(a.id, NATIVE).send(), holder));
     assertEquals(BigInteger.TEN, b.client.balance(holder));
 
-    // A wallet that writes one slot when it is paid does not fit beside the first delayed payout.
+    // This wallet writes one storage slot when it is paid. The gas for a transfer's arrival cannot
+    // cover both that write and the storage of the first delayed payout.
     String wallet = deploy(b, "60015f5500");
     b.send(b.bridge(), b.bridge().setPaused(a.id, true));
     BigInteger before = balance(a, wrapped, a.admin().address());
@@ -293,15 +297,20 @@ final class ArrivalGasTest {
   @Test
   @Order(8)
   void aFeeCoversALoneFailureWhoseResponseFailsToo() throws Exception {
-    // Each stream's first entry also pays for the stream's own slots.
+    // A stream's first entry also pays for creating the stream's storage slots, so this first
+    // result is not checked.
     failAlone(recent.a, recent.b);
     assertTrue(failAlone(recent.b, recent.a) >= 0, "from geth");
     assertTrue(failAlone(recent.a, recent.b) >= 0, "to geth");
   }
 
-  /** Returns the gas that a message has paid for, less the gas of its two deliveries. */
+  /**
+   * Sends one message that fails, and whose response fails too. Returns the gas that its fee has
+   * paid for, minus the gas of the deliveries of the message and of the response.
+   */
   private static long failAlone(SetupChain from, SetupChain to) throws Exception {
-    // It forwards an account's call to the Outbox, and uses up the gas of a contract's call.
+    // This contract forwards a call from an externally owned account to the Outbox. A call from a
+    // contract, such as the Inbox's response, makes it use up all gas.
     String sender =
         deploy(
             from,

@@ -85,7 +85,8 @@ final class ForkTest {
       sendFromTheForkedChain();
       letTheWatcherPause(folder);
       List<ValidatorNode> joined = List.of(join(ANVIL), join(GETH));
-      // This ends all delays, and the wait until the new bonds count.
+      // This time skip ends all payouts' delays, and the wait until the new validators' bonds count
+      // as stake.
       bridge.skip(Duration.ofHours(12));
       bridge.asUser("release");
       changeValidators(joined);
@@ -101,7 +102,10 @@ final class ForkTest {
     assertFalse(hasArrivalGasAlert());
   }
 
-  /** Sends what cannot arrive after the fork, and returns the ID of the route's transfer. */
+  /**
+   * Sends a TokenBridge transfer, a purchase of gas and a route's transfer, each with too little
+   * gas to execute after the fork. Returns the ID of the route's transfer.
+   */
   private String sendWithTheOldArrivalGas() throws IOException {
     Parties mint = send(ANVIL, NATIVE, 1, ZERO);
     expect("refund of a first mint", ANVIL, NATIVE, mint.refundTo(), 1);
@@ -130,7 +134,8 @@ final class ForkTest {
     bridge.network.advanceTime(Duration.ofHours(1));
     startNodes();
     bridge.await("the alert", this::hasArrivalGasAlert);
-    // The refunds must precede the next mint, which would make them cheaper.
+    // The refunds must arrive before the next mint. After that mint they would need less gas, and
+    // would not fail as this test requires.
     bridge.awaitDeliveriesFrom(GETH);
   }
 
@@ -164,7 +169,10 @@ final class ForkTest {
     assertEquals(1, waitingPayouts(), "the mint above the limit waits");
   }
 
-  /** The Inbox gives a refund a fixed amount of gas, and keeps a response that needs more. */
+  /**
+   * Retries the refunds that ran out of gas, and claims the route's failed transfer. The Inbox
+   * gives a refund a fixed amount of gas, and stores it for a retry if it needs more.
+   */
   private void recoverRefunds(String failedOnRoute, List<String> expired) throws IOException {
     DeployedChain geth = bridge.chain(GETH);
     List<String> kept =
@@ -186,7 +194,10 @@ final class ForkTest {
     sendThroughGateway(GETH);
   }
 
-  /** The watcher pauses geth's payouts, because it loses its RPC of the source. */
+  /**
+   * Makes the watcher pause geth's payouts, by cutting off the RPC through which it checks the
+   * source chain.
+   */
   private void letTheWatcherPause(Path folder) throws IOException {
     DeployedChain geth = bridge.chain(GETH);
     BridgeAddress wrapped = bridge.wrapped(ANVIL);

@@ -69,7 +69,10 @@ import org.web3j.crypto.Hash;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.utils.Numeric;
 
-/** Quotes and alerts of a bridge that was set up before its geth chain crossed Amsterdam. */
+/**
+ * Tests the quotes and alerts of a bridge that was set up before its geth chain crossed the
+ * Amsterdam fork, which raises the gas that transfers need.
+ */
 @Tag("system")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class OutgrownGasTest {
@@ -188,7 +191,8 @@ final class OutgrownGasTest {
     send(chain, chain.bridge().setPaused(BigInteger.valueOf(A), true));
     try {
       assertEquals(List.of("arrival-gas"), fatal(transfer()));
-      // The need is just below the maximum, and its estimate must not exceed that.
+      // The transfer needs just under the highest arrival gas that can be set. The estimate must
+      // not exceed that maximum, or the warning could not advise this command.
       assertContains(warnings(transfer()).toString(), "mallard token arrival-gas");
       setBridgeGas(600_000);
       assertEquals(List.of(), fatal(transfer()));
@@ -209,19 +213,24 @@ final class OutgrownGasTest {
     TransferRequest call = transfer().withRecipient(AccountAddress.of(receiver));
     assertEquals(List.of("call-gas"), fatal(call.withCall(20_000, Bytes.of(1))));
     assertEquals(List.of(), fatal(call.withCall(300_000, Bytes.of(1))));
-    // The calldata floor of this much data is above the entry's gas.
+    // The minimum gas that a transaction pays for this much call data exceeds the entry's gas
+    // limit. The simulation must still succeed.
     assertEquals(List.of(), fatal(call.withCall(200_000, Bytes.repeat((byte) 0, 8_000))));
     assertEquals(
         List.of("call-fails"),
         fatal(call.withRecipient(AccountAddress.of(refuser)).withCall(300_000, Bytes.of(1))));
-    // The default gas of a call follows the arrival gas.
+    // Without an explicit gas limit, the recipient's call gets one that is derived from the
+    // transfer's arrival gas.
     mallard(
             command(
                 "--amount=0.001", "--dry-run", "--data", "0x01", "--recipient", receiver.toHex()))
         .succeeds();
   }
 
-  /** It needs the first mint, which is expensive enough to exceed the least arrival gas. */
+  /**
+   * This test must make the first mint. Only that mint needs more gas than the lowest arrival gas
+   * that can be set.
+   */
   @Test
   @Order(2)
   void theSimulationHasTheGasOfARealDelivery() throws IOException {
@@ -232,7 +241,10 @@ final class OutgrownGasTest {
     }
   }
 
-  /** It runs before other tests raise the gas, after which a node reads only every 5 minutes. */
+  /**
+   * This test must run before the others raise the arrival gas. Once that gas suffices, a node
+   * checks it only every 5 minutes.
+   */
   @Test
   @Order(1)
   void nodesOfBothChainsAlertAndStayReady() throws IOException {
@@ -287,12 +299,15 @@ final class OutgrownGasTest {
     assertFalse(read(watch).getFirst().isNotice());
   }
 
-  /** Returns the watch of a node of the geth chain, which has RPCs for the given chains. */
+  /**
+   * Returns the {@link ArrivalGasWatch} of a node of the geth chain, which has RPCs only for the
+   * given chains.
+   */
   private static ArrivalGasWatch watch(long... reachable) throws IOException {
     Map<RsmId, WatchedChain> chains = new HashMap<>();
     for (long id : reachable) {
       ChainFile file = listed.file(id);
-      // A command's deployment caches nothing.
+      // Open the chain as a command does, so that no read is cached.
       WatchedChain chain =
           new WatchedChain(
               file.id(), List.of(() -> EvmDeployment.open(file, Access.COMMAND, EarlierRuns.NONE)));

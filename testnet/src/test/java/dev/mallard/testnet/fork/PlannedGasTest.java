@@ -90,7 +90,10 @@ import org.web3j.protocol.core.DefaultBlockParameterNumber;
 import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
-/** Plans, reserves and gas bounds on a geth chain that crosses the Amsterdam fork. */
+/**
+ * Tests the gas estimates of plans, the funds that a guardian must keep for a pause, and the bounds
+ * on gas, on a geth chain that crosses the Amsterdam fork.
+ */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -340,7 +343,8 @@ final class PlannedGasTest {
       String options = " --token " + token + " --yes --key " + chain.key;
       mallard(onBoth("transfer --amount 1 --from " + GETH + options)).succeeds();
       bridge.relay(chain);
-      // The call also has whatever the payout leaves of the arrival gas, so give it the least.
+      // The recipient's call may also use whatever the payout leaves of the arrival gas. Set the
+      // arrival gas to its minimum, so that the call must manage with its own gas.
       bridge.b.send(
           bridge.b.bridge(),
           bridge.b.bridge().setArrivalGas(chain.id, BigInteger.valueOf(150_000)));

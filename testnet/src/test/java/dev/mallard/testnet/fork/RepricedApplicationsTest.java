@@ -245,7 +245,10 @@ final class RepricedApplicationsTest {
         "--fund=1");
   }
 
-  /** Sets up a sale, and returns the source's pool. */
+  /**
+   * Deploys gas pools that sell the other chain's native token, and returns the pool on the chain
+   * {@code from}.
+   */
   private GasPool deployPool(long from) throws IOException {
     network.asAdmin(sale(from));
     return chain(from)
@@ -292,7 +295,10 @@ final class RepricedApplicationsTest {
     assertFalse(gateway(B).isFailed(failure.receiveId).send());
   }
 
-  /** Delivers all that a chain has sent, in a transaction without a reservoir. */
+  /**
+   * Delivers all that a chain has sent. The transaction's gas limit is too low to form a reservoir,
+   * the extra gas for new state under EIP-8037.
+   */
   private TransactionReceipt deliver(long from) throws Exception {
     BridgedChain to = chain(other(from));
     Forger validator = new Forger(chain(from), to, List.of(validators.get(from)));

@@ -78,7 +78,8 @@ final class Defenders {
         run(step, others);
       }
       if (step.action().equals("DISMISS")) {
-        // The status is healthy after this step, whose text leaves the pause to the guardian.
+        // After the dismissal, `recover status` reports a healthy bridge and lists no further step.
+        // The dismissal's text tells the guardian to end the pause.
         commands.run(
             "resume --at " + step.chain() + " --evidence " + evidence, Account.GUARDIAN.key());
       }
@@ -120,7 +121,8 @@ final class Defenders {
   }
 
   private void type(Advice.Step step, String printed, Interlude others) throws Exception {
-    // The game has no node of the source that could rule out a reorg.
+    // Slashing asks for proof that the source had no reorg. The game has no bridge node of the
+    // source that could give it, so the defenders accept that risk.
     String line =
         printed.replace("URL", nodes.url())
             + (step.action().equals("SLASH") ? " --accept reorg" : "");
@@ -133,7 +135,8 @@ final class Defenders {
       List<BridgeKey> voters = voters(chain);
       commands.run(line, voters.getFirst());
       BigInteger number = chain.council.count().send();
-      // A re-anchoring's approvers need the same evidence as its proposer.
+      // Those who approve a rewind of the Inbox must pass the same evidence options as its
+      // proposer.
       String options = line.substring(line.indexOf(" --at "));
       String approval = "council approve " + number + options;
       for (BridgeKey voter : voters.subList(1, voters.size())) {

@@ -40,7 +40,10 @@ final class ForgedEntries {
     return choices.get(random.nextInt(choices.size()));
   }
 
-  /** Returns an amount at an edge of the limit's buckets, or far beyond them. */
+  /**
+   * Returns a random payout amount, which is either at a threshold of the rate limit or drawn from
+   * a range that reaches far beyond it.
+   */
   BigInteger amount() {
     BigInteger capacity = GameNetwork.CAPACITY;
     BigInteger anHour = GameNetwork.PER_SECOND.multiply(BigInteger.valueOf(3_600));
@@ -63,7 +66,10 @@ final class ForgedEntries {
     return ForgedValues.withAmount(transfer.withPayload(payload), amount);
   }
 
-  /** Returns a copy that fails for lack of gas, or expires. The Inbox may keep it for a retry. */
+  /**
+   * Returns a copy of an entry that fails for lack of gas, or expires. If {@code isKept}, the Inbox
+   * stores the failed copy for a retry.
+   */
   OutboxEntry failingCopy(OutboxEntry entry, boolean isKept) {
     boolean expires = !isKept && random.nextBoolean();
     return new OutboxEntry(

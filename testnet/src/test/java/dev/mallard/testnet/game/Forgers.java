@@ -16,15 +16,19 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
- * The validators who hold over 2/3 of the source's stake. They make random moves, renew their set
- * until a seeded time, and take what they can whenever payouts are open.
+ * The attackers: validators who hold over 2/3 of the source's stake. They make random moves, keep
+ * renewing their validator set until a time that the seed chooses, and steal what they can whenever
+ * payouts are not paused.
  */
 final class Forgers {
   private static final String FORGER = Account.FORGER.address();
   private static final long SEQUENCE_MAX = (1L << 40) - 1;
   private static final long DAY = Duration.ofDays(1).toSeconds();
 
-  /** Without this limit, the defenders might never finish cancelling before time passes. */
+  /**
+   * The most moves that the forgers make before time passes again. Without this limit, they could
+   * forge payouts as fast as the defenders cancel them.
+   */
   private static final int MOVES_AT_A_TIME_MAX = 4;
 
   /** The moves, with their relative frequencies. */
@@ -67,15 +71,23 @@ final class Forgers {
   private final List<BridgeKey> keys;
   private final Instant renewsUntil;
 
-  /** Until when patient forgers wait for a pause to begin. */
+  /**
+   * The time until which patient forgers, who hold back their theft, wait for the watcher to pause
+   * payouts.
+   */
   private final Instant waitsUntil;
 
-  /** Whether they deliver only genuine entries until a pause has come and gone. */
+  /**
+   * Whether the forgers deliver only genuine entries until a pause of payouts has begun and ended.
+   */
   private boolean isPatient;
 
   private boolean hasSeenPause;
 
-  /** The amount of the transfer that they have yet to send, so that the chains agree again. */
+  /**
+   * The amount of a genuine transfer that the forgers have yet to send. With it, the Inbox agrees
+   * with the source again, which hides their earlier forgery.
+   */
   private Optional<BigInteger> bait = Optional.empty();
 
   private int movesLeft = MOVES_AT_A_TIME_MAX;
@@ -148,7 +160,10 @@ final class Forgers {
     movesLeft = MOVES_AT_A_TIME_MAX;
   }
 
-  /** Fills both buckets of both limits, and queues much more. */
+  /**
+   * Delivers forged payouts of both tokens. They use up each rate limit's buckets for small and
+   * large payouts, and leave a much larger amount queued.
+   */
   private boolean strike() throws Exception {
     isPatient = false;
     List<OutboxEntry> payouts = new ArrayList<>();
@@ -272,7 +287,10 @@ final class Forgers {
     return deliver("BOUNDARY_VALUES", start.substring(0, Math.min(start.length(), 40)), forged);
   }
 
-  /** Draws a set's expiry. Once the forgers have stopped renewing, it is never a later one. */
+  /**
+   * Draws the expiry of a forged validator set. Once the forgers have stopped renewing their set,
+   * it is never later than the current set's expiry.
+   */
   private long expiry() throws Exception {
     long now = network.destination.now().getEpochSecond();
     long soon = now + random.nextLong(1, 9 * DAY);
@@ -299,7 +317,10 @@ final class Forgers {
     return deliver(name, detail, List.of(entries.validatorSet(epoch, expiry)));
   }
 
-  /** Delivers the pending entries, or a forged one if there are none, under a false number. */
+  /**
+   * Delivers the pending entries, or a forged entry if there are none, under a randomly drawn
+   * bundle number.
+   */
   private boolean falsifyBundleNumber() throws Exception {
     List<OutboxEntry> pending = pending().stream().limit(GameStream.DELIVERY_ENTRIES_MAX).toList();
     long next = stream.accepted().sequence() + 1;
@@ -308,7 +329,10 @@ final class Forgers {
     return deliver("BUNDLE_NUMBER", Long.toString(sequence), forged, sequence);
   }
 
-  /** Delivers more dust payouts than one cancellation takes, with other payouts among them. */
+  /**
+   * Delivers more tiny forged payouts than one cancellation transaction can cancel, mixed with
+   * larger and with genuine payouts.
+   */
   private boolean flood(Asset asset) throws Exception {
     int left = random.nextInt(20) == 0 ? random.nextInt(200, 400) : random.nextInt(51, 60);
     List<OutboxEntry> pending = pending();
@@ -341,7 +365,10 @@ final class Forgers {
     isPatient = random.nextInt(4) > 0;
   }
 
-  /** Delivers two genuine bundles as one. The next genuine delivery corrects the number. */
+  /**
+   * Delivers two genuine bundles as one, which leaves the Inbox's bundle number too low. The next
+   * genuine delivery corrects that number.
+   */
   private void deliverWithLowNumber() throws Exception {
     stream.relay(keys);
     for (Asset asset : network.assets()) {

@@ -22,14 +22,22 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/** Plays one seed: it gives the players their turns, and lets time pass as the advice allows. */
+/**
+ * Plays the forgery game for one seed. It gives the players their turns, and lets as much time pass
+ * as the deadlines in {@code mallard recover status} allow.
+ */
 final class Game implements AutoCloseable {
-  /** Each round takes the due steps or lets time pass. */
+  /**
+   * The most rounds of a game. In each round, either the defenders take the recovery steps that are
+   * due, or time passes.
+   */
   private static final int ROUNDS_MAX = 80;
 
   /**
-   * In the longest game, the source's set expires and is renewed after a notice. The forgers then
-   * use it, and a second notice follows its expiry. Late defenders add some weeks to each part.
+   * The most days that a game may last. In the longest game, the source's validator set expires,
+   * and the defenders renew it after a notice period. The forgers then sign with the renewed set,
+   * so a second notice period follows its expiry. Defenders who act late add some weeks to each
+   * part.
    */
   private static final int DAYS_MAX = 220;
 
@@ -39,7 +47,10 @@ final class Game implements AutoCloseable {
   /** The defenders read the status at least this often. */
   private static final Duration ABSENCE_MAX = Duration.ofDays(12);
 
-  /** More than the watcher needs for a proof, or to confirm that a further pause is needed. */
+  /**
+   * The time between the watcher's polls. It exceeds the time that the watcher needs to prove a
+   * forgery, or to confirm that a further pause is needed.
+   */
   private static final Duration POLL_INTERVAL = SteppedWatcher.MARGIN.plusSeconds(10);
 
   private final GameNetwork network;
@@ -54,7 +65,10 @@ final class Game implements AutoCloseable {
   private final Defenders defenders;
   private Advice advice = new Advice(/* isHealthy= */ true, List.of());
 
-  /** Whether the watcher, which reads the steps hourly, has just read them. */
+  /**
+   * Whether the watcher's view of the recovery steps is up to date. The watcher reads those steps
+   * only once an hour.
+   */
   private boolean isWatcherCurrent;
 
   /** Prepares a seed on a network that was reset. The watcher keeps its data in {@code folder}. */
@@ -72,7 +86,8 @@ final class Game implements AutoCloseable {
       network.limit(network.source, GameNetwork.CAPACITY, GameNetwork.PER_SECOND);
     }
     nodes = new HonestNodes(network, trace);
-    // The age of the source's set decides how long its validators can forge without a new one.
+    // The older the source's validator set is, the sooner it expires, and the sooner the forgers
+    // must deliver a new set to go on forging.
     network.advance(Duration.ofDays(random.nextInt(27)));
     nodes.startEpochs();
     network.reverse.relay(network.destinationKeys);
@@ -146,7 +161,10 @@ final class Game implements AutoCloseable {
     }
   }
 
-  /** Polls twice if a proof or a pause may be needed, and otherwise once. */
+  /**
+   * Lets the watcher poll, and checks the invariants. A second poll follows unless the watcher has
+   * already proven a forgery and payouts are paused.
+   */
   private void watch() throws Exception {
     poll();
     if (!network.forward.isPaused() || !watcher.alerts().containsKey("forgery")) {
@@ -159,7 +177,8 @@ final class Game implements AutoCloseable {
   private void poll() throws Exception {
     network.advance(POLL_INTERVAL);
     boolean wasPaused = network.forward.isPaused();
-    // An audit is slow, and only a false bundle number needs it.
+    // A full poll includes an audit, which is slow. Only a forged bundle number needs the audit to
+    // be detected, so most polls skip it.
     GameStream forward = network.forward;
     if ((forward.hasGenuineEntries() && forward.hasDiverged()) || random.nextInt(60) == 0) {
       watcher.poll(network.now());
@@ -172,7 +191,10 @@ final class Game implements AutoCloseable {
     }
   }
 
-  /** A pause has no deadline because it is needed at once. */
+  /**
+   * Returns whether the defenders may wait before they take the due steps. They never postpone a
+   * pause: it has no deadline, because it is needed at once.
+   */
   private boolean mayPostpone(List<Advice.Step> due) throws IOException {
     return due.stream().noneMatch(step -> step.action().startsWith("PAUSE"))
         && latestReturn().isAfter(network.now().plus(LAST_MOMENT));
@@ -187,7 +209,10 @@ final class Game implements AutoCloseable {
         .orElse(latest);
   }
 
-  /** Waits until the last moment, until the next step is due, or for a part of that time. */
+  /**
+   * Advances the clocks to the defenders' last moment to act, to the time at which the next step is
+   * due, or by a random part of that time. Then the other players take a turn.
+   */
   private void passTime() throws Exception {
     Instant now = network.now();
     Instant latest = latestReturn();

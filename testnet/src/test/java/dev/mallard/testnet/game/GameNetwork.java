@@ -28,7 +28,10 @@ final class GameNetwork implements AutoCloseable {
   static final BigInteger CAPACITY = tokens(100);
   static final BigInteger PER_SECOND = CAPACITY.divide(BigInteger.valueOf(86_400));
 
-  /** The forgers hold the first two, and any council needs two votes. */
+  /**
+   * The validators' stakes. The forgers are the first two, and each chain's council needs two votes
+   * to act.
+   */
   private static final int[] STAKES = {40, 35, 25};
 
   private static final long FIRST_ID = 85;
@@ -113,7 +116,10 @@ final class GameNetwork implements AutoCloseable {
     }
   }
 
-  /** Each deposit's accumulator is noted, because a claim for the deposit needs it. */
+  /**
+   * Makes the holder's and the forgers' initial deposits. After each, the StakeRegistry stores the
+   * stream's accumulator, which a later claim for that deposit needs as proof.
+   */
   private void deposit() throws Exception {
     for (Asset asset : assets()) {
       GameChain home = asset.home();

@@ -109,7 +109,10 @@ final class GameStream {
     return extend(Hash32.ZERO, sent().subList(0, Math.toIntExact(count)));
   }
 
-  /** Returns whether the Inbox has accepted exactly the entries that were sent first. */
+  /**
+   * Returns whether the entries that the Inbox has accepted are a prefix of those that the Outbox
+   * has sent.
+   */
   boolean hasGenuineEntries() throws Exception {
     Accepted state = accepted();
     return state.count() <= sent().size() && accAt(state.count()).equals(state.acc());
@@ -139,7 +142,10 @@ final class GameStream {
     return expiry() > to.now().getEpochSecond() && !quorum(accepted().epoch(), keys).isEmpty();
   }
 
-  /** Returns the keys by their place in the Inbox's set, or none if they are no quorum. */
+  /**
+   * Returns the given keys by their index in the Inbox's validator set, or an empty map if they
+   * have too little stake for a certificate.
+   */
   SortedMap<Integer, BridgeKey> quorum(BigInteger epoch, Collection<BridgeKey> keys)
       throws Exception {
     var set = to.inbox.stakeTable(from.id, epoch).send();

@@ -12,7 +12,10 @@ import java.util.SplittableRandom;
 final class Holder {
   private static final String HOLDER = Account.HOLDER.address();
 
-  /** A cancelled refund takes the most rounds: two claims, and a limit on each chain. */
+  /**
+   * The most rounds of claims and releases until no transfer is pending. A cancelled refund takes
+   * the most: it needs two claims, and waits for a rate limit on each chain.
+   */
   private static final int SETTLING_ROUNDS_MAX = 10;
 
   private final GameNetwork network;

@@ -58,7 +58,8 @@ final class HonestNodes extends FakeBundleNode {
   }
 
   /**
-   * Starts the epochs that are due. The source's nodes cannot before new validators have joined.
+   * Starts the epochs that are due. On the source, the honest nodes can start an epoch only after
+   * new validators have joined.
    */
   void startEpochs() throws Exception {
     for (GameChain chain : hasNewValidators ? network.chains() : List.of(network.destination)) {
@@ -133,7 +134,10 @@ final class HonestNodes extends FakeBundleNode {
     }
   }
 
-  /** All of the destination's validators sign. Their keys are in the order of every set. */
+  /**
+   * Certifies a bundle of the reverse stream with all of the destination's validators. Their keys
+   * are listed in the same order as in every validator set.
+   */
   private CertifiedBundle certify(BuiltBundle bundle) {
     BundleHeader header = bundle.header();
     BitSet signers = new BitSet();

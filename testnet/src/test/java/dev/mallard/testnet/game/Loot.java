@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import org.web3j.protocol.core.RemoteFunctionCall;
 
-/** What the forgers have stored or queued on the chains, and their attempts to collect it. */
+/**
+ * The forgers' retries, claims and delayed payouts that wait on the chains, and their attempts to
+ * collect them.
+ */
 final class Loot {
   private static final String FORGER = Account.FORGER.address();
 
@@ -47,7 +50,10 @@ final class Loot {
             network.source.id, cause.toBytes(), InboxCalls.entry(deposit), before.toBytes()));
   }
 
-  /** Takes all that can be paid now. Stored forgeries are saved while payouts are paused. */
+  /**
+   * Takes all that can be paid now. While payouts are paused, the forgers save their stored retries
+   * and claims for later.
+   */
   void collect() throws Exception {
     if (!network.forward.isPaused()) {
       useStored();

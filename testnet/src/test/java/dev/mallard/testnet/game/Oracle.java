@@ -24,7 +24,10 @@ final class Oracle {
   private Optional<Instant> firstForgedEntry = Optional.empty();
   private Optional<Instant> firstPause = Optional.empty();
 
-  /** The Inbox after the first forgery, whose certificate the forgers' bonded keys have signed. */
+  /**
+   * The Inbox's state after the first forged delivery, whose certificate the forgers signed with
+   * keys that have a bond to slash.
+   */
   private Optional<GameStream.Accepted> firstForged = Optional.empty();
 
   Oracle(GameNetwork network) throws Exception {
@@ -59,7 +62,8 @@ final class Oracle {
         "the pause has ended, and the forgers can still deliver");
     BigInteger bound = bound();
     for (Asset asset : network.assets()) {
-      // The second figure includes forged refunds to the holder.
+      // The gain is the larger of the forgers' balance increase and the unbacked supply. The latter
+      // also includes forged refunds that went to the honest holder.
       BigInteger gain =
           asset.heldBy(FORGER).subtract(forgersAtStart.get(asset)).max(asset.unbacked());
       assertTrue(
@@ -82,8 +86,9 @@ final class Oracle {
   }
 
   /**
-   * Checks that the watcher has paused once it has had time to prove a forged entry. It need not if
-   * the forgers' set has expired, but the bound stops growing all the same.
+   * Checks that the watcher has paused payouts once it has had time to prove a forged entry. No
+   * pause is needed if the forgers' validator set has expired. In both cases, the bound on the
+   * forgers' gain stops growing.
    */
   void checkWatcher() throws Exception {
     if (firstPause.isEmpty() && !forward.hasGenuineEntries()) {

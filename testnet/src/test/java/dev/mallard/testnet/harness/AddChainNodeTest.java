@@ -31,7 +31,10 @@ import org.junit.jupiter.api.io.TempDir;
 final class AddChainNodeTest {
   private static final long CHAIN = 71_001;
 
-  /** The last argument of both of the program's commands names a folder. */
+  /**
+   * A stand-in for the chain's program, which never syncs. It has a command that initializes a node
+   * and one that runs it, and each takes a folder as its last argument.
+   */
   private static final String PROGRAM =
       """
       #!/bin/sh

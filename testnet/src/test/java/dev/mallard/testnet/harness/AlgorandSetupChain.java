@@ -45,7 +45,10 @@ public final class AlgorandSetupChain {
   public final AlgorandDeployment view;
   public final AlgorandWallet admin;
 
-  /** Deploys with a test account as the administrator, and a stake floor of 2 ALGO. */
+  /**
+   * Deploys with a test account as the administrator. An epoch needs a total stake of at least 2
+   * ALGO.
+   */
   public AlgorandSetupChain(DevAlgod node, Path folder, long id, int account) throws IOException {
     this(node, folder, id, account, Generation.CURRENT);
   }
@@ -75,7 +78,9 @@ public final class AlgorandSetupChain {
     view = new AlgorandDeployment(chain);
   }
 
-  /** Starts an algod whose clock stands at the present, where anvil's begins. */
+  /**
+   * Starts an algod, and moves its clock to the current time, at which anvil's clock also begins.
+   */
   public static DevAlgod startAlgod(Path folder) throws IOException {
     DevAlgod node = DevAlgod.start(Files.createDirectories(folder));
     node.makeBlock();
@@ -94,7 +99,8 @@ public final class AlgorandSetupChain {
   }
 
   public BridgeKey register(BridgeKey validator, long stake) throws IOException {
-    // A probe of algod's own port finds no bridge node.
+    // Register algod's own port as the validator's endpoint. A command that checks the endpoint
+    // then finds no bridge node there.
     String endpoint = "127.0.0.1:" + chain.file().rpc().getPort();
     RegistryClient registry = chain.apps().registry();
     Bytes proof =

@@ -41,7 +41,10 @@ public final class AlgorandTokenBridge implements AutoCloseable {
   public final SetupChain evm;
   public final AlgorandSetupChain algorand;
 
-  /** GOLD, with 6 decimals and every role. */
+  /**
+   * The Algorand asset GOLD, which has 6 decimals. Its issuer is its manager, and can freeze it and
+   * claw it back.
+   */
   public final TestAsset asset;
 
   /** DUCK, with 18 decimals and a supply of a million. */

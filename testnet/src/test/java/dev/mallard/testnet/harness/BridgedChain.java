@@ -105,7 +105,9 @@ public class BridgedChain extends DevChain {
     return ChainFile.read(path);
   }
 
-  /** Returns a chain file that claims these contracts for any chain ID and RPC. */
+  /**
+   * Returns a chain file with these contracts' addresses, but with the given chain ID and RPC URL.
+   */
   public ChainFile fileAs(RsmId chain, URI url) {
     ChainFile file = addresses.get();
     return new ChainFile(

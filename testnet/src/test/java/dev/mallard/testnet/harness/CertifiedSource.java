@@ -49,7 +49,10 @@ final class CertifiedSource {
     return stream;
   }
 
-  /** Returns the entry that hands the second epoch to the same validators. */
+  /**
+   * Returns the entry that announces the validator set of epoch 2, which has the same validators as
+   * epoch 1.
+   */
   OutboxEntry update() {
     Bytes nobody = Bytes.wrap(BridgeAddress.ZERO.toBytes());
     return new OutboxEntry(

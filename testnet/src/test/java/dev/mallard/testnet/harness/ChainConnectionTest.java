@@ -123,9 +123,9 @@ final class ChainConnectionTest {
   }
 
   /**
-   * The validator set to register is that of the epoch in which the remote chain opened its stream.
-   * A reorg could change that epoch, and the registration can't be repeated, so it waits for
-   * finality.
+   * A chain must register the remote validator set of the epoch in which the remote chain opened
+   * its stream. A reorg could change that epoch, and the registration can't be repeated. The
+   * registration therefore waits until the opening is final.
    */
   @Test
   void aSetIsRegisteredOnlyOnceItsStreamIsOpenInAFinalBlock() throws IOException {

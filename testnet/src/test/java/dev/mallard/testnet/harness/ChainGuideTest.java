@@ -131,7 +131,8 @@ final class ChainGuideTest {
         checkTokens(service);
         checkPrice(service, files, source);
         checkRecipients(service, files, contracts);
-        // This leaves an undelivered transfer, of which the guide would then warn.
+        // This check leaves an undelivered transfer, of which the guide's later quotes would warn.
+        // It therefore follows the checks of those quotes.
         checkDetails(service, files, source);
         checkPause(files, source);
       }

@@ -351,7 +351,11 @@ public final class ChainNetwork implements AutoCloseable {
     forger(from.chainId(), to.chainId()).deliver(entries, stream.component2().longValue() + 1);
   }
 
-  /** Lets a notice pass, and begins to rewind a stream to its start, with the source's next set. */
+  /**
+   * Begins to rewind a stream's Inbox to the stream's start, as after a forgery. It announces the
+   * replacement of the source's validator set, lets the notice period pass, and installs the
+   * source's next set.
+   */
   public void reanchor(long source, long destination) throws Exception {
     BridgedChain from = chain(source);
     BridgedChain to = chain(destination);

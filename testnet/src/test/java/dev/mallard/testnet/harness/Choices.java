@@ -14,9 +14,9 @@ public final class Choices {
   private Choices() {}
 
   /**
-   * Completes a {@code connect} command with the choices that it lacks: equal native tokens, a
-   * limit of 1,000 tokens, all keys that have registered so far, and the short delays of test
-   * deployments.
+   * Adds the required options that a {@code connect} command lacks. They give both native tokens
+   * the same value, set a rate limit of 1,000 tokens, admit all validators that have registered so
+   * far, and accept the short delays of test deployments.
    */
   public static String[] complete(String... command) {
     List<String> words = new ArrayList<>(List.of(command));
@@ -33,7 +33,10 @@ public final class Choices {
     return words.toArray(String[]::new);
   }
 
-  /** Returns the options that admit all candidates of the chain files among the words. */
+  /**
+   * Returns the {@code --admit} options for all validators that have registered on the chains whose
+   * files are among the given arguments.
+   */
   public static List<String> admitAll(String... words) {
     return Stream.of(words)
         .filter(word -> word.endsWith(".toml"))
@@ -45,7 +48,7 @@ public final class Choices {
     try {
       return RegisteredKeys.admitOptions(file);
     } catch (IOException unusable) {
-      // The command under test must report this.
+      // The chain file is unusable. Leave it to the command under test to report that.
       return List.of();
     }
   }
@@ -57,7 +60,10 @@ public final class Choices {
         .collect(Collectors.joining());
   }
 
-  /** Returns the option with which a validator signs from the RPC of a test's own chain file. */
+  /**
+   * Returns the {@code --rpc} option that makes a validator use the RPC named in a test's chain
+   * file.
+   */
   public static String rpc(Path chainFile) throws IOException {
     return "--rpc=" + Families.read(chainFile).rpc();
   }

@@ -43,7 +43,10 @@ public final class Cli {
     };
   }
 
-  /** Copies both output streams to {@code text}, and fails if they show a raw amount. */
+  /**
+   * Runs a command, and copies both output streams to {@code text}. Fails if they show an amount in
+   * base units, such as wei, instead of whole tokens.
+   */
   static Result execute(String[] words, StringWriter text) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
@@ -53,7 +56,8 @@ public final class Cli {
             .setErr(tee(err, text))
             .execute(words);
     String command = String.join(" ", words);
-    // A demo's report, and the limits of a local network's stakes, are in the chains' own units.
+    // Two outputs may show base units: a demo's report, and the error that gives the bounds of a
+    // local network's --stakes.
     boolean refusesStakes = code == ExitCode.USAGE && command.contains(" --stakes ");
     if (!command.startsWith("demo ") && !refusesStakes) {
       RawAmounts.assertNone(text.toString(), words);

@@ -129,7 +129,10 @@ public class DevChain implements AutoCloseable {
     return url;
   }
 
-  /** Returns a chain from {@link #start} as the code of local networks takes it. */
+  /**
+   * Returns this chain as the {@link AnvilChain} that the code of local networks expects. The chain
+   * must come from {@link #start}.
+   */
   public AnvilChain localChain() {
     return Objects.requireNonNull(localChain);
   }

@@ -51,7 +51,10 @@ public record ForgedValues(OutboxEntry transfer, OutboxEntry deposit) {
         2, Bytes.ofUnsignedLong(index), Bytes.of(2), sender, Bytes.of(0, 4), ones(4), echo);
   }
 
-  /** Confirmations, notices, cancellations, and system entries that no Inbox can read. */
+  /**
+   * Returns the bridge's own control entries with boundary values: confirmations of validator sets,
+   * notices of their replacement, cancellations, and entries that no Inbox can decode.
+   */
   public List<OutboxEntry> governance() {
     List<OutboxEntry> entries = new ArrayList<>();
     NUMBERS.forEach(epoch -> entries.add(system(4, Bytes.ofUnsignedLong(epoch))));
@@ -68,7 +71,10 @@ public record ForgedValues(OutboxEntry transfer, OutboxEntry deposit) {
     return entries;
   }
 
-  /** Transfers with extreme amounts, and failing ones whose answers repeat impossible payloads. */
+  /**
+   * Returns transfers with extreme amounts, and transfers with malformed payloads. The latter fail,
+   * and their responses echo those payloads.
+   */
   public List<OutboxEntry> transfers() {
     List<OutboxEntry> entries = new ArrayList<>();
     Stream.of(ZERO, ONE, max(63), max(64), max(256), max(256))

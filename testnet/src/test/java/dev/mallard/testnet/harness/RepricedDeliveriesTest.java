@@ -74,7 +74,10 @@ final class RepricedDeliveriesTest {
   /** Writes a new storage slot. */
   private static final String WRITES = "600160005500";
 
-  /** Creates contracts of 2,000 bytes until the reservoir is used up. */
+  /**
+   * EVM code that creates contracts of 2,000 bytes until it has used up the transaction's
+   * reservoir, the extra gas for new state under EIP-8037.
+   */
   private static final String DRAINS = "656107d06000f36000525b6006601a6000f0600a5700";
 
   @TempDir private Path folder;
@@ -149,7 +152,8 @@ final class RepricedDeliveriesTest {
         kinds.add(entry(reverts, 10_000, flags, payload));
         kinds.add(entry(reverts, 2_000_000, flags, payload));
       }
-      // A response to this chain's message 0, which the Inbox keeps because its sender reverts.
+      // A response to this chain's message 0. The contract that sent that message reverts, so the
+      // Inbox stores the response for a retry.
       Bytes head = Bytes.fromHexString("0x02000000000000000002");
       Bytes response = Bytes.concatenate(head, reverts, Bytes.of(0, 0), payload);
       kinds.add(entry(reverts, 0, OutboxEntry.SYSTEM, response));
@@ -238,7 +242,11 @@ final class RepricedDeliveriesTest {
     assertEquals(Bytes.of(1, 1), outcomesOfWrites(2 * EXECUTION_GAS_MAX));
   }
 
-  /** Delivers two writes of a new slot, one with enough gas and one without, as any account can. */
+  /**
+   * Delivers two messages that each write a new storage slot, one with enough gas and one without,
+   * and returns their outcomes. The transaction has the given gas limit, which any submitter may
+   * choose.
+   */
   private Bytes outcomesOfWrites(long transactionGas) throws Exception {
     List<OutboxEntry> entries =
         List.of(
@@ -251,8 +259,9 @@ final class RepricedDeliveriesTest {
   }
 
   /**
-   * Returns a bundle with as many failing messages as fit before an update. With {@link #DRAINS},
-   * only the first message calls that code, with enough gas to use up a block's reservoir.
+   * Returns a bundle with as many failing messages as fit before a final validator set update. With
+   * {@link #DRAINS}, only the first message calls that code, with enough gas to use up a block's
+   * reservoir of gas for new state (EIP-8037).
    */
   private List<OutboxEntry> worstBundle(CertifiedSource source, BundleLimits limits, String code)
       throws IOException {

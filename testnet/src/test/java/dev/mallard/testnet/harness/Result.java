@@ -48,7 +48,10 @@ public record Result(String command, int code, String out, String err, String te
     return expect(ExitCode.UNFINISHED, parts);
   }
 
-  /** Asserts that one administrator's turn of a set-up went well, whether or not it is the last. */
+  /**
+   * Asserts that a set-up command has either finished, or has done its part and waits for another
+   * administrator.
+   */
   public Result endsTurn() {
     return code == 0 ? this : isUnfinished();
   }

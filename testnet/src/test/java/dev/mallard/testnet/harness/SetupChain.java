@@ -112,7 +112,10 @@ public final class SetupChain extends BridgedChain {
         ReleasedContracts.VERSION_2_0, plan(), client, admin(), rules, contracts);
   }
 
-  /** Returns the validator's endpoint: anvil's own port, where a probe finds no bridge node. */
+  /**
+   * Returns the validator's endpoint. It is anvil's own port, so a command that checks the endpoint
+   * finds no bridge node there.
+   */
   public Endpoint endpoint() {
     return new Endpoint("127.0.0.1", rpcUrl().getPort());
   }
@@ -145,7 +148,10 @@ public final class SetupChain extends BridgedChain {
     return deliver(to, forger(to).pending());
   }
 
-  /** Returns the signer of this chain's stream to another. */
+  /**
+   * Returns a {@link Forger} that certifies this chain's stream to the given chain with the
+   * validator's key.
+   */
   public Forger forger(SetupChain to) {
     return new Forger(this, to, List.of(validator));
   }

@@ -17,7 +17,9 @@ import java.util.Optional;
 public final class WatchedChains {
   private WatchedChains() {}
 
-  /** Watches a file's contracts through the given endpoints. */
+  /**
+   * Returns a node's reader of the contracts in a chain file, which uses the given RPC endpoints.
+   */
   public static WatchedChain of(ChainFile file, URI... rpcs) {
     return as(file.id(), file, rpcs);
   }
@@ -32,7 +34,8 @@ public final class WatchedChains {
             List.of(),
             Optional.of(new NodeConfig.RemoteRegistry(file.registry(), List.of(rpcs))),
             file.family());
-    // Only a chain file can supply a listing. Without one, the node finds the contracts itself.
+    // Only a chain file can list token routes and gas pools. If the file lists none, omit it, so
+    // that the node finds the contracts itself.
     List<ChainDescriptor> files =
         file.listing().equals(ChainListing.NONE) ? List.of() : List.of(file.withRpc(rpcs[0]));
     return WatchedChain.of(NodeChain.remote(remote, files).orElseThrow());

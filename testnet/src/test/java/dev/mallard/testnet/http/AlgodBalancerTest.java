@@ -112,7 +112,10 @@ final class AlgodBalancerTest extends BalancerConformance {
     bridge.run(bridge.outbox().send(bridge.user(), TestBridge.ALGO, message));
   }
 
-  /** Every block is final. After two more, the lagging backend refuses new groups as too early. */
+  /**
+   * Makes two blocks, although every Algorand block is final at once. The lagging backend is then
+   * so far behind that it refuses new transaction groups as not yet valid.
+   */
   @Override
   void finalizeBlocks() throws IOException {
     bridge.passRounds(2);
@@ -162,7 +165,10 @@ final class AlgodBalancerTest extends BalancerConformance {
     assertCommandSucceeds(group);
   }
 
-  /** Checks the refusal that {@link LaggingAlgod} imitates against the real algod. */
+  /**
+   * Checks against the real algod that it refuses a group that is not yet valid in the way that
+   * {@link LaggingAlgod} imitates. The client must treat that refusal as temporary.
+   */
   @Test
   void aGroupFromALaterRoundIsNotRejected() throws IOException {
     TransactionParams now = algod.client().transactionParams();
@@ -201,7 +207,8 @@ final class AlgodBalancerTest extends BalancerConformance {
   }
 
   /**
-   * Algod names no round for an application's global state, so only expiry corrects such a read.
+   * Algod does not say at which round it has read an application's global state. A node therefore
+   * cannot recognize a stale result, and gets the current one only when its cached value expires.
    */
   @Test
   void aStaleReadForADutyExpires() throws IOException {

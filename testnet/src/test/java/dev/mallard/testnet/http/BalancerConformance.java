@@ -49,7 +49,10 @@ abstract class BalancerConformance {
   static final StreamId OUTGOING = new StreamId(new RsmId(4160), new RsmId(7003));
   static final StreamId INCOMING = OUTGOING.reverse();
 
-  /** The lagging backend gets all requests of a read, or those at one of its stages. */
+  /**
+   * The orders in which the balancer routes a read's requests: L to the lagging backend, and C to
+   * the current one. The lagging backend gets either all requests, or those at certain stages.
+   */
   private static final List<String> ROUTES = List.of("L", "LC", "CLC", "CCLC", "LCLCLC");
 
   Balancer balancer;
@@ -96,7 +99,10 @@ abstract class BalancerConformance {
     }
   }
 
-  /** Checks the result of a read on each route, and returns the result without lag. */
+  /**
+   * Runs a read with each order in {@code ROUTES}, and checks any result. Returns the result that
+   * the current backend alone gives.
+   */
   private <T> T onEachRoute(Callable<T> read, Predicate<T> isCorrect) throws Exception {
     for (String route : ROUTES) {
       balancer.route(route);

@@ -51,7 +51,10 @@ final class CometBalancerTest extends BalancerConformance {
     return new RemoteChain(INCOMING, OUTGOING.source().asAddress());
   }
 
-  /** The backend has only the states that the connector has read so far. */
+  /**
+   * Returns a backend that stays at the present height. It can serve only the application states
+   * that the connector has already queried.
+   */
   @Override
   Balancer.Backend freeze() throws IOException {
     Balancer.Reply status = balancer.forward("/status", "");

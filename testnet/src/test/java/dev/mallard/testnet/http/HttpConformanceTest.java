@@ -311,7 +311,8 @@ final class HttpConformanceTest {
 
   /** Returns responses that quote the secrets in each form that a client might show. */
   private static List<Script> echoes(List<String> secrets) {
-    // Repeating the secrets makes any cut of the text go through one.
+    // Repeat the secrets, so that a client that truncates the text at any length cuts through a
+    // secret.
     String text = (String.join(" ", secrets) + " ").repeat(9);
     List<String> bodies =
         List.of(
@@ -429,7 +430,7 @@ final class HttpConformanceTest {
   @ParameterizedTest
   @EnumSource(names = {"EVM_COMMAND", "EVM_NODE", "ALGOD", "COMETBFT", "REST"})
   void anErrorIsParsedBeforeItsSecretsAreMasked(Client client) throws IOException {
-    // Only a client that has parsed the body shows the slash without its escape.
+    // The JSON escapes the slash. A client shows it unescaped only if it has parsed the body.
     String text = "\"no read\\/write for 2000\"";
     String body =
         "{\"error\":{\"code\":-32000,\"message\":"

@@ -44,7 +44,10 @@ final class StallRecoveryTest {
   private final AtomicBoolean isFollowerStuck = new AtomicBoolean();
   private final AtomicBoolean isSubmitterStuck = new AtomicBoolean();
 
-  /** Stuck calls return only after the test, so nothing but the watchdog frees their callers. */
+  /**
+   * Completes after the test. Stuck calls block on this future, so during the test only the
+   * watchdog can free their callers.
+   */
   private final CompletableFuture<Boolean> end = new CompletableFuture<>();
 
   @TempDir private Path folder = Path.of("");
@@ -192,7 +195,8 @@ final class StallRecoveryTest {
 
     @Override
     public long newest() throws IOException {
-      // Only the poll hangs: an append, which also reads the head, holds the connector's lock.
+      // Only the follower's poll hangs. An append reads the head too, but it holds the connector's
+      // lock, and would block everything else.
       if (StackWalker.getInstance()
           .walk(frames -> frames.noneMatch(frame -> frame.getMethodName().startsWith("append")))) {
         hangIf(isFollowerStuck);

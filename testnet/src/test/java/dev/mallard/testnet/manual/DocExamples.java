@@ -119,7 +119,10 @@ final class DocExamples {
     runTutorial(checkout);
   }
 
-  /** Links two copies of the contract in the package's README, and sends a greeting. */
+  /**
+   * Deploys the example contract from the npm package's README on both chains, connects the two
+   * copies, and sends a greeting.
+   */
   private void runGreeter() throws IOException {
     String readme = Files.readString(folder.resolve("node_modules/mallard-contracts/README.md"));
     Files.writeString(

@@ -37,11 +37,17 @@ final class OwnBridgeTutorial {
 
   private static final Pattern BRIDGE_KEY = Pattern.compile("your bridge key: (0x\\p{XDigit}{40})");
 
-  /** Enters an organisation's folder, or runs {@code mallard} without a path that leaves it. */
+  /**
+   * Matches a command that enters one organisation's folder, or runs {@code mallard} with no path
+   * that leads out of the current folder.
+   */
   private static final Pattern ISOLATED_COMMAND =
       Pattern.compile("(cd ~/rehearsal/[\\w-]+(; )?)?(mallard (?!.*(\\.\\.|[ =]/|&&))[^~;|`(]+)?");
 
-  /** Records each command, and confirms its plan. */
+  /**
+   * A wrapper script for {@code mallard}. It logs each command's name, and adds {@code --yes} and
+   * the {@code --admit} options in place of a reader's confirmations.
+   */
   private static final String LAUNCHER =
       """
       #!/bin/sh

@@ -101,8 +101,9 @@ final class MirrorUpgradeTest {
   }
 
   /**
-   * Sends a backlog from current nodes to a released copy, first as changes and then as a snapshot.
-   * The small keys fill a batch and a page by their number, and the large ones a batch by its size.
+   * Sends a backlog from current nodes to a copy that runs a past release, first as changes and
+   * then as a snapshot. The many small keys fill a batch of changes and a snapshot page to their
+   * maximum number of keys. The large keys fill a batch to its maximum size.
    */
   private static void sendFullBatchesAndPages(ReleasedProgram release, Site primary, Site copy)
       throws Exception {

@@ -41,12 +41,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests what a whole node asks of its algod, and what it does once that has pruned a deposit. */
+/**
+ * Tests which requests a whole node sends to its algod, and what the node does once that algod has
+ * pruned the block of a deposit.
+ */
 @Tag("clients")
 final class AlgorandNodeOperationTest {
   private static final Duration ROUND = Duration.ofMillis(2_800);
 
-  /** Two minutes, which the intervals of a node's periodic reads divide. */
+  /**
+   * The number of blocks in two minutes. That time is a multiple of the interval of each of a
+   * node's periodic reads.
+   */
   private static final int IDLE_BLOCKS = 43;
 
   private final List<AutoCloseable> started = new ArrayList<>();
@@ -131,7 +137,8 @@ final class AlgorandNodeOperationTest {
     transfer("--dry-run").prints("is overdue after 47 minutes").omits("not checked for overdue");
     mallard("check --live", "--config=" + config)
         .prints("FAIL  algod history", "MaxBlockHistoryLookback");
-    // The destination's nodes know of no message, so their quotes have only the two chains.
+    // The destination's nodes have not received the message, so their quotes can use only what the
+    // two chains show.
     ChainDescriptor source = Families.read(chainFile);
     ChainDescriptor destination = Families.read(evm.path);
     try (ChainGuide guide = ChainGuide.open(List.of(source, destination))) {

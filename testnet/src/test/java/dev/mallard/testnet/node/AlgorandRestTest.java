@@ -226,7 +226,8 @@ final class AlgorandRestTest {
     assertEquals(List.of("paused"), warnings(IN, ""));
     assertEquals(List.of("paused"), warnings(OUT, ""));
 
-    // Without its node, Algorand begins no new epoch, and accepts none.
+    // Stop Algorand's bridge node. Algorand then begins no new epoch, and accepts no new validator
+    // set from the EVM chain.
     started.remove(started.size() - 2).close();
     algod.advanceTime(Duration.ofDays(40));
     evm.advanceTime(Duration.ofDays(40));
@@ -267,7 +268,7 @@ final class AlgorandRestTest {
     return algorand.chain.apps();
   }
 
-  /** Returns a message to a contract that takes none. */
+  /** Returns a message to the EVM chain's TokenBridge, which rejects it. */
   private OutboxClient.Message message(int flags) throws IOException {
     return new OutboxClient.Message(EVM, evm.file().bridge(), GAS, flags, 0, PAYLOAD);
   }
@@ -285,7 +286,10 @@ final class AlgorandRestTest {
                 + query);
   }
 
-  /** Returns the codes of the warnings that come from the chains. */
+  /**
+   * Returns the codes of a quote's warnings about the chains' state. Omits those about the nodes'
+   * health and about overdue messages.
+   */
   private List<String> warnings(StreamId stream, String query) throws IOException {
     return quote(stream, query).findValuesAsString("code").stream()
         .filter(code -> !Set.of("no-quorum", "node-unwell", "overdue").contains(code))
@@ -303,7 +307,11 @@ final class AlgorandRestTest {
     return details;
   }
 
-  /** Reads both chains with each node's configuration, because a node polls only once a minute. */
+  /**
+   * Asserts the kinds of governance warning, such as a pause, that each node would show. It reads
+   * both chains directly with the node's configuration, because a running node polls only once a
+   * minute.
+   */
   private void assertNotices(List<Kind> expected) throws IOException {
     for (NodeConfig config : configs) {
       List<Governance.Notice> notices = new ArrayList<>();

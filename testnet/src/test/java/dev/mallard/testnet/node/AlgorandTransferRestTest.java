@@ -200,7 +200,10 @@ final class AlgorandTransferRestTest {
         "/assets=[{'chain':" + ALGORAND + ",'id':'" + asset + "','decimals':" + places + "}]");
   }
 
-  /** Compares the command's reports with and without a node, and returns the latter. */
+  /**
+   * Compares the reports of {@code mallard message} with and without a node, and returns the report
+   * made without a node.
+   */
   private JsonNode assertCommand(MessageId id, String state, String fromChains) {
     JsonNode direct = mallard(bridge.command("message " + id), "--json").succeeds().json();
     JsonNode reported =
@@ -212,7 +215,8 @@ final class AlgorandTransferRestTest {
             .json();
     assertHas(direct, "/state='" + state + "'", fromChains);
     assertHas(reported, "/state='" + state + "'", "/payout=", "/refund=");
-    // Only a node keeps a transfer's delay and its history.
+    // Only a node reports what a transfer waits for and whether it was ever delayed, so those two
+    // fields are not compared.
     assertEquals(
         reported.withObject("/transfer").without(List.of("waits", "wasDelayed")),
         direct.path("transfer"));

@@ -39,9 +39,9 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Lives through more than 30 days of the chains' time under traffic. No node restarts, and people
+ * Runs a bridge under traffic for more than 30 days of chain time. No node restarts, and operators
  * only connect a third chain and change an RPC URL. A council of two validators administers chain
- * A; the third chain, C, joins B.
+ * A. The third chain, C, is connected to B.
  */
 @Tag("system")
 @Tag("daily")
@@ -163,7 +163,11 @@ final class MonthTest {
     }
   }
 
-  /** Nodes look for an epoch to end by their own clock, which runs far slower than the chains'. */
+  /**
+   * Waits for a new validator set on each chain whose epoch is overdue. Nodes schedule their checks
+   * for an epoch's end by the wall clock, which runs far slower than the chains' clocks in this
+   * test.
+   */
   private void awaitNewSets() {
     for (long chain : routes.stream().map(Route::from).distinct().toList()) {
       ValidatorNode node = nodes.get(chain).getFirst();

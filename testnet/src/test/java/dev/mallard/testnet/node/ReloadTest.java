@@ -30,7 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.web3j.crypto.Hash;
 import tools.jackson.databind.JsonNode;
 
-/** Running nodes follow their operators' changes, and the facts in their contracts. */
+/**
+ * Tests that running nodes apply their operators' configuration changes, and follow what their
+ * contracts report.
+ */
 @Tag("system")
 final class ReloadTest {
   private static final long A = 7_101;
@@ -245,7 +248,8 @@ final class ReloadTest {
     a.start();
     b.start();
     a.await("the stream", () -> a.health("stream").isPresent());
-    // The stream's cursor stays below the replaced blocks, so only the connector notices the reorg.
+    // Failing log queries keep the outgoing stream from reading the blocks that the reorg replaces.
+    // Only the connector's own check of finalized blocks can then notice the reorg.
     rpc.setRules(
         List.of(call -> call.is("eth_getLogs") ? DialectProxy.error(-32000, "busy") : null));
     network.transfer(A, B, 1);
@@ -271,7 +275,8 @@ final class ReloadTest {
     ValidatorNode b = network.join(B, A);
     network.connect(A, B);
     a.edit("(?m)^(bridge|chain-files) = .*\n", "");
-    // The node then indexes as one that does not ask its contracts.
+    // Fail the call that returns the TokenBridge's address. The node then indexes messages without
+    // knowing that address.
     String getter = Hash.sha3String("bridge()").substring(0, 10);
     rpc.setRules(
         List.of(call ->
@@ -297,7 +302,8 @@ final class ReloadTest {
     assertContains(a.get("/v1/transfers?account=" + account).toString(), delayed);
     assertContains(a.health("settings").orElseThrow().detail(), "remote.bridge is not");
 
-    // From the next start on, the stored address overrides the wrong setting.
+    // The node has stored the TokenBridge's real address. From its next start on, that address
+    // overrides the wrong setting.
     a.await("the stored address", () -> a.view().tokenBridgeGaps().unrecognized().isEmpty());
     a.stop();
     rpc.setRules(

@@ -53,7 +53,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.utils.Numeric;
 
-/** Tests the routine work of one real node on each of two EVM chains. */
+/**
+ * Tests the transactions that a node sends by itself, such as releases of payouts and votes on
+ * prices, with one real node on each of two EVM chains.
+ */
 @Tag("system")
 final class RoutineWorkTest {
   private static final BigInteger GWEI = BigInteger.TEN.pow(9);
@@ -139,7 +142,8 @@ final class RoutineWorkTest {
             a.admin(),
             ReleasedContracts.binary(version, Council.class),
             List.of(new Address(a.file().registry().toHex())));
-    // The hand-over gives the other contracts to the same Council.
+    // Only the Outbox goes to the council here. A real hand-over of the administrator role gives
+    // the other contracts to the same council.
     a.send(a.outbox(), a.outbox().setAdmin(council));
 
     followGasPrices();
@@ -163,7 +167,8 @@ final class RoutineWorkTest {
     await(() -> council.agrees(BigInteger.ONE, key).send());
     await(() -> metric(a, "mallard_remote_coin_value") == 2);
 
-    // The feed is not updated, so the approval is revoked instead of executed.
+    // The price feed is not updated and becomes stale, so the node revokes its approval of the new
+    // price instead of executing the proposal.
     advance(delay.plusHours(26));
     await(() -> metric(a, "mallard_price_following_blocked") == 1);
     advance(Duration.ofHours(2));
@@ -180,7 +185,8 @@ final class RoutineWorkTest {
   }
 
   /**
-   * Installs a contract that answers both calls of a feed: 8 decimals, and a price of 2 as of now.
+   * Installs a stub of a price feed. Its one return value serves for both calls, and holds 8
+   * decimals and a price of 2 as of now.
    */
   private void setFeed() throws IOException {
     long now = bridge.a.client.blocks().latest().timestampSeconds();
@@ -217,7 +223,10 @@ final class RoutineWorkTest {
     return ports.get(chain.equals(bridge.a) ? 2 : 3);
   }
 
-  /** Starts a chain's node, with a new configuration and further remote keys. */
+  /**
+   * Starts a chain's node with a new configuration, to whose remote chain's section it appends the
+   * TOML lines {@code remoteKeys}.
+   */
   private void start(SetupChain chain, String remoteKeys, Map<String, String> flags)
       throws IOException {
     SetupChain other = bridge.other(chain);
@@ -274,7 +283,8 @@ final class RoutineWorkTest {
   }
 
   /**
-   * Returns the first sample with a name, or with a name and the start of its labels, or else -1.
+   * Returns the value of the first metric sample that starts with {@code name}, which may include
+   * the first labels. Returns -1 if there is none.
    */
   private double metric(SetupChain chain, String name) throws Exception {
     URI url = URI.create("http://127.0.0.1:" + apiPort(chain) + "/metrics");

@@ -34,7 +34,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.web3j.utils.Numeric;
 import tools.jackson.databind.JsonNode;
 
-/** Tests that neither chain's node takes a success of the Inbox alone for a message's success. */
+/**
+ * Tests that no node of either chain reports a message as successful merely because the Inbox has
+ * executed it without an error.
+ */
 @Tag("system")
 public final class TrueStatusTest {
   private static final long A = 31_961;

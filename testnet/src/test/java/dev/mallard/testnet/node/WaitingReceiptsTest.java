@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The nodes of chain A let the receipts of their transfers to chain B wait for an hour. */
+/**
+ * Tests the gas that is saved when chain A's nodes delay the delivery of receipts for their
+ * transfers to chain B by up to an hour.
+ */
 @Tag("system")
 final class WaitingReceiptsTest {
   private static final long A = 7_111;
@@ -68,7 +71,8 @@ final class WaitingReceiptsTest {
     }
     ValidatorNode a = onA.getFirst();
     ValidatorNode b = onB.getFirst();
-    // Any other entry ends a wait. This also pays for the first writes to the contracts' storage.
+    // Any entry other than a receipt makes the nodes deliver the waiting receipts. These first
+    // transfers also pay for the first writes to the contracts' storage, before the measurement.
     String first = network.transfer(A, B, 1);
     b.awaitStatus(first, "delivered");
     a.awaitStatus(network.transfer(B, A, 1), "delivered");
@@ -97,7 +101,8 @@ final class WaitingReceiptsTest {
         "no stream to count as waiting",
         () -> a.view().waits().stream().allMatch(wait -> wait.oldestMillis() == 0));
 
-    // A restart ends a wait too, and adds no entry.
+    // A restart also makes the nodes deliver the waiting receipts, and adds no entry to the
+    // measured gas.
     for (ValidatorNode node : onA) {
       node.stop();
       node.start();

@@ -80,7 +80,10 @@ final class HelmChartTest {
     }
   }
 
-  /** The sandbox binds to loopback, so only the specification shows this. */
+  /**
+   * The test's {@code Sandbox} replaces the wildcard address with loopback, so only the pod's
+   * specification shows the addresses that the chart sets.
+   */
   @Test
   void podsListenOnAllAddresses() throws Exception {
     cluster.install("open-node").orThrow();
@@ -96,7 +99,8 @@ final class HelmChartTest {
   void aPodThatIsNotReadyIsPublishedAndUpgraded() throws Exception {
     cluster.install("unready").orThrow();
     cluster.pod("unready-0");
-    // Endpoints cannot be on loopback. Nothing connects to this documentation address.
+    // Kubernetes refuses loopback addresses in Endpoints, so the pod gets an address that is
+    // reserved for documentation. Nothing connects to it.
     cluster.api.patch(
         CORE + "pods/unready-0/status",
         """

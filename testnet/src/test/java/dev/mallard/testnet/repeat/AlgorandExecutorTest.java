@@ -36,7 +36,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the repeat of a permanent step whose group did not reach algod. */
+/**
+ * Tests how a repeated command handles an irreversible step whose transaction group did not reach
+ * algod.
+ */
 @Tag("clients")
 final class AlgorandExecutorTest {
   private static final int VALID_ROUNDS = 10;

@@ -48,7 +48,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.web3j.crypto.Hash;
 
-/** Tests the executor with rivals for a nonce, reorgs, pruned history and stuck transactions. */
+/**
+ * Tests the executor with other transactions that compete for its nonce, and with reorgs, pruned
+ * history and stuck transactions.
+ */
 @Tag("system")
 @Timeout(60)
 final class EvmExecutorTest {
@@ -284,7 +287,8 @@ final class EvmExecutorTest {
     activate.shape = plan -> plan.permanent("it stays");
     activate.strand();
     Command other = unrelated("other");
-    // By now the command has finished every earlier transaction that it may.
+    // When the other command is about to send, it has already finished every earlier transaction
+    // that it is allowed to finish.
 
     other.beforeSending =
         () -> {

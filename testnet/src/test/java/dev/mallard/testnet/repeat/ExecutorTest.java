@@ -111,7 +111,10 @@ final class ExecutorTest {
     assertEquals(BigInteger.ONE, chain.nonce(wallet.address()));
   }
 
-  /** {@code mallard price} labels all its steps, and a council's proposal has a label already. */
+  /**
+   * A step can be labelled twice: {@code mallard price} labels all its steps, but a step that is a
+   * council's proposal already has a label.
+   */
   @Test
   void aRecordHasTheLabelThatItsPlannerGaveFirst() throws IOException {
     try (Executor executor = executor(false, true)) {

@@ -43,7 +43,7 @@ import picocli.CommandLine;
 public final class Interrupter implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  /** The age at which the executor stops waiting for a pooled transaction. */
+  /** The age at which the executor stops waiting for a transaction that is still in the pool. */
   private static final Duration STUCK_AGE = Duration.ofMinutes(1);
 
   /** On a connection that stays open, a longer response would wait for a delayed TCP ACK. */
@@ -65,9 +65,15 @@ public final class Interrupter implements AutoCloseable {
   public enum Point {
     NEVER,
     BEFORE_SENDING,
-    /** The original wins: it is mined as soon as a command waits or sends. */
+    /**
+     * The transaction is pending at the kill. It is mined as soon as a later command waits or
+     * sends, and so wins against any replacement.
+     */
     WHILE_PENDING,
-    /** A replacement wins: the original is stuck, and the next block follows the next sending. */
+    /**
+     * The transaction is stuck with too low a fee. No block is mined until a later command sends,
+     * so that command's replacement wins.
+     */
     WHILE_UNDERPRICED,
     AFTER_INCLUSION
   }
@@ -131,7 +137,10 @@ public final class Interrupter implements AutoCloseable {
     return !withUnderpriced.isEmpty();
   }
 
-  /** Runs a command, and asks for a point whenever it sends a transaction for the first time. */
+  /**
+   * Runs a command. Whenever it sends a new transaction, {@code chosen} supplies the point at which
+   * the command is killed, if at all.
+   */
   public Result run(String line, Supplier<Point> chosen) throws Exception {
     synchronized (this) {
       points = chosen;
@@ -260,7 +269,10 @@ public final class Interrupter implements AutoCloseable {
     }
   }
 
-  /** Reads the records, and the files that name a chain's node. */
+  /**
+   * Reads the commands' transaction records, and the files that can hold an RPC URL, such as chain
+   * files.
+   */
   private Map<Path, String> files() throws IOException {
     Map<Path, String> files = new HashMap<>();
     collect(folder, files);

@@ -69,7 +69,10 @@ public interface ObservedChain {
     private final ChainClient client;
     private final HttpEndpoint http;
 
-    /** Names contracts in the order of their appearance: empty transfers shift their addresses. */
+    /**
+     * Stable names for contracts, in the order of their appearance. Addresses cannot be compared
+     * between runs, because a run's empty transfers use up nonces and so shift them.
+     */
     private final Map<String, String> names = new HashMap<>();
 
     /** The hashes of the transactions that a replacement must keep out of every block. */
@@ -169,8 +172,9 @@ public interface ObservedChain {
               emptyNonce = sent.getNonce();
               return "a block on " + url;
             }
-            // A call whose nonce went to the empty transfer of its fresh checks is not a new one,
-            // nor is one with the same nonce and higher fees.
+            // Two kinds of resend do not count as a new call: one with the same nonce and higher
+            // fees, and one whose earlier nonce was used by the empty transfer that a command sends
+            // before it repeats its checks.
             String call = sent.getTo() + " " + sent.getValue() + " " + sent.getData();
             boolean isSame =
                 last != null
@@ -193,7 +197,10 @@ public interface ObservedChain {
       return names.computeIfAbsent(contract, _ -> "contract " + names.size());
     }
 
-    /** Each run may make a block with an empty transfer, to read an idle chain's time afresh. */
+    /**
+     * Returns whether a transaction has neither value nor data. Any run may send such a
+     * transaction, to make an idle chain produce a block with the current time.
+     */
     private static boolean isEmpty(BigInteger value, String data) {
       return value.signum() == 0 && data.matches("(0x)?");
     }
@@ -246,7 +253,10 @@ public interface ObservedChain {
     }
   }
 
-  /** An algod in development mode. It has no pool, so a pending group waits as if at a relay. */
+  /**
+   * An algod in development mode. It has no transaction pool, so this class holds a pending group
+   * back, as if a relay node had not passed it on yet.
+   */
   final class Algorand implements ObservedChain {
     private static final String SEND = "/v2/transactions";
 

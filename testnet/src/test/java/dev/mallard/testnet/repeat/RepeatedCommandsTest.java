@@ -59,11 +59,17 @@ final class RepeatedCommandsTest {
   private static final String ONLY_EVM =
       "gateway .*|route .*|gas-pool .*|recover .*|council (propose|approve)|migrate|validator rotate-key";
 
-  /** These refuse work that is already done, also if their interrupted run has done it. */
+  /**
+   * Matches the commands that fail if their work is already done, even if their own interrupted run
+   * has done it.
+   */
   private static final String REFUSING =
       "connect|release|retry|council (call|approve)|gateway (withdraw|pay|retry)";
 
-  /** The effects of each story's clean run, by the commands that the story leaves out. */
+  /**
+   * The effects of each story's uninterrupted run. The key identifies the story by the pattern of
+   * the commands that it leaves out.
+   */
   private static final Map<String, List<Effect>> CLEAN_RUNS = new HashMap<>();
 
   private final Map<String, CommandSpec> sending = new TreeMap<>();
@@ -73,7 +79,8 @@ final class RepeatedCommandsTest {
   /**
    * What a command has done.
    *
-   * @param refusal its error. In a clean run, that of a dry run after the completed command
+   * @param refusal the command's error, if any. For an uninterrupted run, it is the error of a dry
+   *     run that follows the completed command
    */
   private record Effect(String command, List<String> transactions, Optional<String> refusal) {}
 
@@ -104,8 +111,9 @@ final class RepeatedCommandsTest {
   }
 
   /**
-   * The third transfer has the high tip that anvil suggested after the first one's replacement. The
-   * second one's original is mined in between, which lowers that suggestion again.
+   * After the first transfer's replacement, anvil suggests a high tip, which the third transfer
+   * uses. The second transfer's original is then mined, which lowers the suggested tip again. The
+   * third transfer must still be replaced.
    */
   @Test
   @Tag("system")
@@ -220,7 +228,8 @@ final class RepeatedCommandsTest {
             .findFirst()
             .orElseThrow();
     boolean isPayment = sending.get(command).findOption(TransactionOptions.Payment.KEY) != null;
-    // The clean run shows that a key outlives its payment. Killed runs must do without one.
+    // The uninterrupted run passes an idempotency key, to show that the key still identifies a
+    // completed payment. Killed runs must avoid a double payment without a key.
     boolean hasKey = isPayment && isCleanRun;
     String keyed = hasKey ? line + " " + TransactionOptions.Payment.KEY + " " + key : line;
     List<String> _ = interrupter.newTransactions();

@@ -13,7 +13,10 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 
-/** Takes fresh chains through every command that sends on their family. */
+/**
+ * A scenario that starts fresh chains, and runs on them every command that sends transactions on
+ * their chain family.
+ */
 @FunctionalInterface
 public interface Story {
   /** Starts the chains in the folder, has them observed, and runs the commands. */
@@ -25,7 +28,10 @@ public interface Story {
     void run(String line) throws Exception;
   }
 
-  /** Returns the exit code of a story's command. Some leave the rest to another account. */
+  /**
+   * Returns the expected exit code of a story's command. It is 75 for the commands that leave
+   * further steps to another account.
+   */
   static int exitCode(String line) {
     return line.matches(
             "route deploy --issuer .*|gas-pool deploy --sponsor .*|role set .* --contract Inbox .*")
@@ -53,7 +59,10 @@ public interface Story {
         + " --listen-host 127.0.0.1 --set chain.head-age-seconds-max=86400 --bond 10 --fund 20";
   }
 
-  /** Finds a file that is named relative to the story's folder, which contains the node's. */
+  /**
+   * Finds a file of the story's folder, by searching the node's folder {@code home} and then each
+   * of its parents.
+   */
   private static Path fileOf(Path home, String name) throws IOException {
     for (Path folder = home; folder != null; folder = folder.getParent()) {
       if (Files.exists(folder.resolve(name))) {

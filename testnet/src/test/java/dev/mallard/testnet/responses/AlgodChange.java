@@ -15,17 +15,23 @@ enum AlgodChange implements ResponseChange {
   UNKNOWN_FIELDS(".*"),
   /** The API's specification promises no order of an application's state. */
   REVERSED_STATE("/v2/applications/\\d+"),
-  /** handlers.go, while algod catches up from a snapshot. */
+  /** The error of handlers.go while algod catches up from a snapshot. */
   CATCHING_UP("/v2/transactions/.*"),
-  /** handlers.go, after an error of the database. */
+  /** The error of handlers.go after a failure of algod's database. */
   LEDGER_FAILURE("/v2/(accounts|applications|assets|blocks)/.*"),
-  /** handlers.go has one response for a pruned block, and for one that has not yet arrived. */
+  /**
+   * The error of handlers.go for a missing block. It is the same for a pruned block and for a block
+   * that has not yet arrived.
+   */
   NO_BLOCK("/v2/blocks/.*"),
-  /** handlers.go, for boxes of a round whose state is gone. */
+  /** The error of handlers.go for the boxes of a round whose state algod has discarded. */
   ROUND_TOO_OLD(".*/boxes.*round=.*"),
-  /** lib/middlewares/connectionLimiter.go. */
+  /** The refusal by algod's connection limit, in lib/middlewares/connectionLimiter.go. */
   TOO_MANY_CONNECTIONS(".*"),
-  /** The write timeout in daemon/algod/server.go, behind a proxy that ends the response. */
+  /**
+   * A response that algod's write timeout (daemon/algod/server.go) has cut short, and that a proxy
+   * passes on as complete.
+   */
   TRUNCATED(".*"),
   /** A load balancer's backend that lags. */
   STALE(".*");

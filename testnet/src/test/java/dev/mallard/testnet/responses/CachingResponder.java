@@ -30,7 +30,7 @@ final class CachingResponder implements Interrupter.Responder, RpcCall.Upstream 
   private Change change = Change.NONE;
   private Predicate<RpcCall> stale = _ -> false;
 
-  /** Whether the current request has read the newest state of a backend that lags. */
+  /** Whether a call in the current request has read the "latest" state from a backend that lags. */
   private boolean isStateStale;
 
   /** Maps a call and its true response to the response that is served. */
@@ -55,7 +55,10 @@ final class CachingResponder implements Interrupter.Responder, RpcCall.Upstream 
     return run(reader, changed, _ -> false);
   }
 
-  /** Runs a reader, with a change that takes some calls to a backend that lags. */
+  /**
+   * Runs a command or another reader of the chains. {@code changed} alters the responses, and the
+   * calls that match {@code lagging} count as served by a backend that lags.
+   */
   Run run(Callable<String> reader, Change changed, Predicate<RpcCall> lagging) throws Exception {
     synchronized (this) {
       stale = lagging;
@@ -109,7 +112,8 @@ final class CachingResponder implements Interrupter.Responder, RpcCall.Upstream 
     if (request instanceof JsonArray batch) {
       List<JsonObject> responses = respond(chain, batch);
       if (batch.size() == 2 && isStateStale && isHeight(batch.getJsonObject(0))) {
-        // One backend serves a batch, so a stale state comes with that backend's height.
+        // A single backend serves a whole batch. If the batch's state is stale, its block height
+        // must therefore be that lagging backend's height too.
         responses.getFirst().put("result", "0x" + Long.toHexString(earlierHeads.get(chain)));
       }
       return new JsonArray(responses.reversed()).toBuffer().getBytes();
@@ -138,12 +142,15 @@ final class CachingResponder implements Interrupter.Responder, RpcCall.Upstream 
     return response.put("jsonrpc", "2.0").put("id", request.getValue("id"));
   }
 
-  /** Returns whether the batch that is being served has a call. */
+  /** Returns whether the batch that is being served contains the given call. */
   synchronized boolean isServing(RpcCall call) {
     return currentBatch.contains(call);
   }
 
-  /** A simulation is not cached, because its request may hold a random lease. */
+  /**
+   * Responds to a call for algod. The result of a simulation is not cached, because its request may
+   * contain a random transaction lease and so differ in each run.
+   */
   private JsonObject respondAsAlgod(RpcCall call, byte[] body) throws IOException {
     if (call.sends()) {
       return changed(call, AlgodResponses.error(400, "overspend"));

@@ -10,33 +10,48 @@ import io.vertx.core.json.JsonObject;
  * the issue or source file that shows it.
  */
 enum Loss implements ResponseChange {
-  /** Besu (besu-eth/besu#3921), and Reth (paradigmxyz/reth#27002). */
+  /**
+   * A log query returns no logs, as seen in Besu (besu-eth/besu#3921) and Reth
+   * (paradigmxyz/reth#27002).
+   */
   NO_LOGS("eth_getLogs"),
-  /** Nethermind (NethermindEth/nethermind#1980), and Bor (0xPolygon/bor#432). */
+  /**
+   * A log query omits one log, as seen in Nethermind (NethermindEth/nethermind#1980) and Bor
+   * (0xPolygon/bor#432).
+   */
   ONE_LOG_MISSING("eth_getLogs"),
-  /** Lotus (filecoin-project/lotus#13758). */
+  /** A receipt lacks its logs, as seen in Lotus (filecoin-project/lotus#13758). */
   RECEIPT_WITHOUT_LOGS("eth_getTransactionReceipt"),
-  /** Evmos (evmos/evmos#1462). */
+  /** A receipt lacks its gas figures, as seen in Evmos (evmos/evmos#1462). */
   RECEIPT_WITHOUT_GAS("eth_getTransactionReceipt"),
   /**
-   * geth (ethereum/go-ethereum#23569), Erigon (erigontech/erigon#2770), Besu (besu-eth/besu#6926).
+   * The result is null, as seen in geth (ethereum/go-ethereum#23569), Erigon
+   * (erigontech/erigon#2770) and Besu (besu-eth/besu#6926).
    */
   NULL("eth_(get.*|call|gasPrice|maxPriorityFeePerGas)"),
-  /** Erigon (erigontech/erigon#12850). */
+  /** A contract call returns no data, as seen in Erigon (erigontech/erigon#12850). */
   NO_RETURN_DATA("eth_call"),
-  /** Erigon (erigontech/erigon#8887). */
+  /** A balance is wrongly zero, as seen in Erigon (erigontech/erigon#8887). */
   ZERO_BALANCE("eth_getBalance"),
-  /** Erigon, for pruned state (erigontech/erigon#6391). */
+  /**
+   * A contract call wrongly reverts, as seen in Erigon for pruned state (erigontech/erigon#6391).
+   */
   FALSE_REVERT("eth_call"),
-  /** Erigon (erigontech/erigon#3152). */
+  /**
+   * The client reports that its request handler has crashed, as seen in Erigon
+   * (erigontech/erigon#3152).
+   */
   CRASHED_HANDLER(".*"),
-  /** geth's internal/ethapi/errors.go. */
+  /** The client is still indexing transactions, an error from geth's internal/ethapi/errors.go. */
   STILL_INDEXING("eth_getTransaction(Receipt|ByHash)"),
-  /** geth (ethereum/go-ethereum#31939). */
+  /** The client has pruned old blocks and logs, as seen in geth (ethereum/go-ethereum#31939). */
   PRUNED_HISTORY("eth_getLogs|eth_getBlockBy.*"),
-  /** Reth (paradigmxyz/reth#21122). */
+  /** The client has pruned the block's state, as seen in Reth (paradigmxyz/reth#21122). */
   PRUNED_STATE("eth_(call|getBalance|getCode|getStorageAt)"),
-  /** zkSync Era (matter-labs/zksync-era#3412). */
+  /**
+   * A log query is refused for having too many results, as seen in zkSync Era
+   * (matter-labs/zksync-era#3412).
+   */
   TOO_MANY_LOGS("eth_getLogs"),
   /** A load balancer's backend that lags (ethereum/go-ethereum#27353). */
   STALE(".*");

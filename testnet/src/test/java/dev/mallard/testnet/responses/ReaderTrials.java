@@ -17,7 +17,10 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Runs one reader again and again, each time with one changed response, and checks its output. */
+/**
+ * Runs one reader of the chains, such as a command or the watcher, many times. Each run has one
+ * changed RPC response, and its output is compared with that of an unchanged run.
+ */
 final class ReaderTrials {
   private static final Pattern STACK_TRACE = Pattern.compile("(?m)^\\s+at \\S+\\(.*\\)$|Exception");
 
@@ -34,13 +37,17 @@ final class ReaderTrials {
               + ".*");
 
   /**
-   * Figures that come from a call of their own, and so may be older than the rest of their line.
+   * Matches the figures in a reader's output that come from a separate RPC call, and so may be
+   * older than the rest of their line.
    */
   private static final Pattern OWN_FIGURE =
       Pattern.compile(
           "(?<=about |it has |entries from |lacks them in its finalized block )[.\\d]+|, before TIME|\\d+ blocks behind");
 
-  /** Those of them that are one value of the chain, and not computed from two responses. */
+  /**
+   * Matches those figures of {@code OWN_FIGURE} that are a single value read from the chain, and
+   * are not computed from two responses.
+   */
   private static final Pattern PLAIN_FIGURE =
       Pattern.compile(
           "(it has|entries from|lacks them in its finalized block) [.\\d]+( on that chain \\d+)?");
@@ -113,7 +120,10 @@ final class ReaderTrials {
     return problems;
   }
 
-  /** One backend serves a batch, so all logs of a batch are numbered in the same way. */
+  /**
+   * Runs the reader with one changed response. A change in the numbering of logs applies to the
+   * whole batch of the chosen call, because a single backend serves a batch.
+   */
   private Run run(Trial trial) throws Exception {
     boolean isNumbering =
         trial.change() == Variation.HUGE_LOG_INDEX
@@ -146,7 +156,10 @@ final class ReaderTrials {
     return isOverdue;
   }
 
-  /** Returns each change of each response of the clean run that makes a difference to it. */
+  /**
+   * Returns every trial: each pair of a call of the unchanged run and a change that alters that
+   * call's response.
+   */
   List<Trial> all() {
     List<Trial> trials = new ArrayList<>();
     clean
@@ -186,9 +199,10 @@ final class ReaderTrials {
   }
 
   /**
-   * A reader may fail with an error that names the endpoint, or leave something out with such a
-   * warning. It may also report an earlier block. Unless it fixes one block, it sees a live chain
-   * move, so each line may be true of either block.
+   * Returns whether an output that differs from the unchanged run's is still acceptable. A reader
+   * may fail with an error that names the endpoint, or omit lines with a warning that names it.
+   * After a stale response, it may also report the state of an earlier block. A reader that does
+   * not pin one block can see a live chain advance, so each line may be true of either block.
    */
   private boolean isExcused(Trial trial, String text) throws Exception {
     ObservedChain chain = trial.call().chain();
@@ -210,7 +224,8 @@ final class ReaderTrials {
         return false;
       }
     }
-    // A verdict that names the endpoint is no error, and so excuses no missing line.
+    // An error or a warning that names the endpoint excuses missing lines. A verdict that names the
+    // endpoint does not.
     if (newLines(text)
         .anyMatch(line -> line.contains(endpoint) && !line.contains(Readers.VERDICT))) {
       return added.stream()

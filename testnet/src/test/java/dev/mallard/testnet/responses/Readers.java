@@ -86,7 +86,8 @@ record Readers(Interrupter proxies, Path folder) {
       listings.add(file.getFileName() + " now has " + Families.read(file).applications());
       before.restore(file);
     }
-    // A warning excuses a missing line. Only unlist may leave a file as it is and change another.
+    // A warning can excuse a missing line, so all changed files share one line, and a partial
+    // change shows. Only unlist may change one file and leave another as it is.
     String separator = line.contains(" unlist ") ? "\n" : "; ";
     boolean isMismatch = line.startsWith("audit") && result.code() == 1;
     return result.out()
@@ -96,7 +97,10 @@ record Readers(Interrupter proxies, Path folder) {
         + (isMismatch ? " " + VERDICT : "");
   }
 
-  /** Runs a watcher until its clock margin and grace have passed. */
+  /**
+   * Runs a watcher until its margin for clock differences and its grace period have passed, and
+   * returns its alerts as text.
+   */
   String watcher(List<Path> files, boolean isGuardian) throws IOException {
     List<WatchedEndpoints> sides = new ArrayList<>();
     for (Path file : files) {
@@ -129,7 +133,8 @@ record Readers(Interrupter proxies, Path folder) {
                   "\nentries from " + (count + 1) + " on that chain " + stream.split("-", 2)[1]));
       return text.toString();
     } finally {
-      // Every later command's run would read the folder.
+      // Delete the watcher's data, because every later run of a command would read it along with
+      // the rest of the folder.
       NetworkFolder.deleteTree(data);
     }
   }

@@ -12,7 +12,10 @@ import org.web3j.crypto.Keys;
  * the issue or source file that shows it.
  */
 enum Variation implements ResponseChange {
-  /** Nethermind with AuRa (NethermindEth/nethermind#4545), and Besu (besu-eth/besu#1091). */
+  /**
+   * A block header lacks the proof-of-work fields, as seen in Nethermind with AuRa
+   * (NethermindEth/nethermind#4545) and Besu (besu-eth/besu#1091).
+   */
   HEADER_WITHOUT_PROOF_OF_WORK {
     @Override
     void apply(Response response) {
@@ -22,14 +25,20 @@ enum Variation implements ResponseChange {
       });
     }
   },
-  /** op-geth (ethereum-optimism/op-geth#48), and RSKj's TransactionResultDTO.java. */
+  /**
+   * A block has an extra system transaction with a null signature, as seen in op-geth
+   * (ethereum-optimism/op-geth#48) and RSKj's TransactionResultDTO.java.
+   */
   UNSIGNED_SYSTEM_TRANSACTION {
     @Override
     void apply(Response response) {
       response.addTransaction(system("0x7e").putNull("v").putNull("r").putNull("s"));
     }
   },
-  /** Arbitrum Nitro's core/types/arb_types.go. */
+  /**
+   * A block has an extra internal transaction and extra header fields, as in Arbitrum Nitro's
+   * core/types/arb_types.go.
+   */
   INTERNAL_TRANSACTION {
     @Override
     void apply(Response response) {
@@ -37,7 +46,10 @@ enum Variation implements ResponseChange {
       response.header(header -> header.put("l1BlockNumber", "0x5").put("sendCount", "0x0"));
     }
   },
-  /** zkSync Era (ponder-sh/ponder#705), with Nethermind's extra field (web3/web3.js#5997). */
+  /**
+   * A transaction lacks its signature, as seen in zkSync Era (ponder-sh/ponder#705). It also has
+   * Nethermind's extra field {@code data} (web3/web3.js#5997).
+   */
   TRANSACTION_WITHOUT_SIGNATURE {
     @Override
     void apply(Response response) {
@@ -47,7 +59,10 @@ enum Variation implements ResponseChange {
       });
     }
   },
-  /** Ethermint (cosmos/ethermint#282), and Lotus (filecoin-project/lotus#12254). */
+  /**
+   * A receipt has extra, missing and null fields, as seen in Ethermint (cosmos/ethermint#282) and
+   * Lotus (filecoin-project/lotus#12254).
+   */
   RECEIPT_WITH_OTHER_FIELDS {
     @Override
     void apply(Response response) {
@@ -59,7 +74,10 @@ enum Variation implements ResponseChange {
       });
     }
   },
-  /** skaled (skalenetwork/skaled#1986), and geth (ethereum/go-ethereum#31887). */
+  /**
+   * A log has extra fields and lacks {@code removed}, as seen in skaled (skalenetwork/skaled#1986)
+   * and geth (ethereum/go-ethereum#31887).
+   */
   LOG_WITH_OTHER_FIELDS {
     @Override
     void apply(Response response) {
@@ -70,35 +88,47 @@ enum Variation implements ResponseChange {
               .remove("removed"));
     }
   },
-  /** RSKj's TransactionReceiptDTO.java, and skaled (skalenetwork/skaled#1907). */
+  /**
+   * Logs are numbered within their transaction instead of their block, as seen in RSKj's
+   * TransactionReceiptDTO.java and skaled (skalenetwork/skaled#1907).
+   */
   LOG_INDEX_PER_TRANSACTION {
     @Override
     void apply(Response response) {
       response.eachLog(log -> shift(log, "logIndex", -response.firstLogIndexOf(log)));
     }
   },
-  /** Endpoints of Gnosis Chain and BSC (ponder-sh/ponder#2373). */
+  /**
+   * Log indexes are close to 2^32, as seen at endpoints of Gnosis Chain and BSC
+   * (ponder-sh/ponder#2373).
+   */
   HUGE_LOG_INDEX {
     @Override
     void apply(Response response) {
       response.eachLog(log -> shift(log, "logIndex", 0xffffff00L));
     }
   },
-  /** Sei counts hidden transactions (sei-protocol/sei-chain#2153). */
+  /**
+   * A log's transaction index is too high, as seen in Sei, which counts hidden transactions
+   * (sei-protocol/sei-chain#2153).
+   */
   SHIFTED_TRANSACTION_INDEX {
     @Override
     void apply(Response response) {
       response.eachLog(log -> shift(log, "transactionIndex", 27));
     }
   },
-  /** Lotus (filecoin-project/lotus#12549). */
+  /** All logs of a receipt have the same index, as seen in Lotus (filecoin-project/lotus#12549). */
   RECEIPT_WITH_EQUAL_LOG_INDEXES {
     @Override
     void apply(Response response) {
       response.receipt(_ -> response.eachLog(log -> log.put("logIndex", "0x2")));
     }
   },
-  /** Hedera's relay (hiero-ledger/hiero-json-rpc-relay#699). */
+  /**
+   * A log query returns its logs in reverse order, as seen in Hedera's relay
+   * (hiero-ledger/hiero-json-rpc-relay#699).
+   */
   NEWEST_LOG_FIRST {
     @Override
     void apply(Response response) {
@@ -109,14 +139,17 @@ enum Variation implements ResponseChange {
       });
     }
   },
-  /** Frontier (darwinia-network/darwinia#1649). */
+  /** A log query returns each log twice, as seen in Frontier (darwinia-network/darwinia#1649). */
   EACH_LOG_TWICE {
     @Override
     void apply(Response response) {
       response.searchedLogs(logs -> logs.addAll(logs.copy()));
     }
   },
-  /** Lotus (filecoin-project/ref-fvm#1350). */
+  /**
+   * A log query also returns a copy of each log that is marked as removed, as seen in Lotus
+   * (filecoin-project/ref-fvm#1350).
+   */
   REMOVED_COPY_OF_EACH_LOG {
     @Override
     void apply(Response response) {
@@ -124,7 +157,9 @@ enum Variation implements ResponseChange {
           logs -> logs.copy().forEach(log -> logs.add(((JsonObject) log).put("removed", true))));
     }
   },
-  /** Ganache (ConsenSys-archive/ganache-ui#608). */
+  /**
+   * Hexadecimal numbers have a leading zero, as seen in Ganache (ConsenSys-archive/ganache-ui#608).
+   */
   LEADING_ZEROS {
     @Override
     void apply(Response response) {
@@ -139,7 +174,9 @@ enum Variation implements ResponseChange {
       response.eachObject(pad);
     }
   },
-  /** Flow's gateway (onflow/flow-evm-gateway#929). */
+  /**
+   * Addresses have mixed-case checksums, as seen in Flow's gateway (onflow/flow-evm-gateway#929).
+   */
   CHECKSUMMED_ADDRESSES {
     @Override
     void apply(Response response) {
@@ -152,7 +189,10 @@ enum Variation implements ResponseChange {
               }));
     }
   },
-  /** Burrow (hyperledger-archives/burrow#270). */
+  /**
+   * A successful response also has a null {@code error}, as seen in Burrow
+   * (hyperledger-archives/burrow#270).
+   */
   NULL_ERROR {
     @Override
     void apply(Response response) {

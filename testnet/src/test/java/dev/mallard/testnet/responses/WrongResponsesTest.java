@@ -240,7 +240,10 @@ final class WrongResponsesTest {
             .replace("FIRST", files.getFirst().toString());
   }
 
-  /** A stale backend lacks what the story's last command on its chain has done. */
+  /**
+   * Records each chain's head, and the earlier block at which a stale backend stands. That backend
+   * lacks the effects of the story's last command on its chain.
+   */
   private void readHeads() throws IOException {
     for (ObservedChain chain : proxies.chains()) {
       long head = chain.head();
@@ -252,13 +255,17 @@ final class WrongResponsesTest {
     }
   }
 
-  /** Returns whether even an error that names the endpoint would be a wrong result. */
+  /**
+   * Returns whether the reader must reach its usual result despite the changed response, so that
+   * even an error that names the endpoint would be wrong.
+   */
   private static boolean isRecoverable(String reader, Trial trial) {
     boolean isStale = trial.change().isStale();
     return switch (reader) {
       // An idle follower reads the finalized block again only when a new block arrives.
       case "run" -> !(isStale && trial.call().params().contains("finalized"));
-      // A failed check advises a change of the configuration.
+      // `check` must recover from a lost call, because a failed check would wrongly advise a change
+      // of the configuration.
       case "check" -> !isStale && trial.call().is("eth_call");
       default -> false;
     };

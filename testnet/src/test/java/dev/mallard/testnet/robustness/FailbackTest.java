@@ -39,7 +39,10 @@ final class FailbackTest {
   private static final long REVOKED_ID = 3;
   private static final long NEW_ID = 4;
 
-  /** The clusters have no authentication. */
+  /**
+   * Accepts that clients can still write to the old primary. It cannot be fenced off, because the
+   * test's clusters have no authentication.
+   */
   private static final String UNFENCED = "--accept=unfenced-primary";
 
   private final Grants grants = new Grants();
@@ -186,7 +189,10 @@ final class FailbackTest {
     return Retry.get(Arrays.toString(arguments), () -> CommandResult.mallard(arguments).orThrow());
   }
 
-  /** Repeats a command that fails for another reason, such as an etcd election. */
+  /**
+   * Asserts that a command is refused for the given cause. Repeats the command while it fails for
+   * another reason, such as an etcd election.
+   */
   private static void assertRefused(String cause, Object... arguments) {
     Retry.run(
         Arrays.toString(arguments),

@@ -21,7 +21,10 @@ enum Fault {
   COPY_ALARM,
   /** Writes more to the primary than the copy has room for. */
   FULL_COPY,
-  /** Leaves the copy little room for a snapshot that it must stage and then replay. */
+  /**
+   * Leaves the copy little free quota for a snapshot, which it must first store in a staging area
+   * and then apply.
+   */
   SNAPSHOT_INTO_TIGHT_COPY,
   /** Deletes more in one transaction than fits into a batch. */
   LARGE_DELETION,

@@ -37,7 +37,10 @@ final class FaultInjector {
   private static final EtcdMethod<AlarmRequest, Empty> ALARM =
       new EtcdMethod<>("Maintenance/Alarm", Empty.parser());
 
-  /** Unlike a transaction, this method is exempt from the quota. */
+  /**
+   * The etcd method that deletes a range of keys. Unlike a transaction, it works even when the
+   * storage quota is exceeded.
+   */
   private static final EtcdMethod<DeleteRangeRequest, Empty> DELETE =
       new EtcdMethod<>("KV/DeleteRange", Empty.parser());
 
@@ -140,8 +143,9 @@ final class FaultInjector {
   }
 
   /**
-   * Compacts at the revision of a deletion. Some releases before etcd 3.6 then drop that deletion
-   * from watches, so those are compacted at a put.
+   * Compacts the primary's history at the revision of a deletion. Some releases before etcd 3.6
+   * would then drop that deletion from watches, so on those releases it compacts at the preceding
+   * put.
    */
   private void compactPrimary() {
     Key key = Cluster.PREFIX.plus("compacted");
@@ -181,7 +185,8 @@ final class FaultInjector {
                   .mapToLong(pair -> pair.value().size())
                   .sum();
           copy.client().compact(copy.revision());
-          // Otherwise a member with a larger file than the others would raise the alarm.
+          // Defragment every member. Otherwise a member whose database file is larger than the
+          // others' would raise the NOSPACE alarm.
           for (Host host : copy.hosts()) {
             if (host.hasMember()) {
               host.client().defragment();

@@ -119,9 +119,9 @@ final class Oracle {
   }
 
   /**
-   * Asserts that a promoted copy has the keys, values and leases of a recorded revision. The mirror
-   * cannot know the TTL of a grant that has ended on the primary. Such a lease may have any TTL,
-   * and so may have expired on the copy with all its keys.
+   * Asserts that a copy that has become the primary has the keys, values and leases of a recorded
+   * revision. The mirror cannot know the TTL of a lease that has already ended on the old primary.
+   * Such a lease may have any TTL on the copy, and so may have expired there with all its keys.
    */
   void assertPromoted(Contents actual, long revision) {
     Map<Key, Entry> expected = stateAt(revision);

@@ -35,7 +35,10 @@ record Plan(
     LOST
   }
 
-  /** When the operator accepts every risk. One who never does ends the faults and retries. */
+  /**
+   * When the operator forces the copy's promotion to primary, by accepting every risk. With {@code
+   * NEVER}, the operator instead ends the faults and tries again.
+   */
   enum Force {
     AT_ONCE,
     IF_REFUSED,
@@ -50,7 +53,8 @@ record Plan(
     List<Fault> all = List.of(Fault.values());
     List<Fault> last = new ArrayList<>(all.reversed());
     List.of(0, 8, 13).forEach(index -> last.add(index, Fault.FULL_COPY));
-    // Any fault can be injected after a single kill, unless it is the same kill.
+    // The first fault kills a single process. Any other fault can be injected after it, and a
+    // repeat of the same kill is dropped.
     Fault kill = KILLS.get(random.nextInt(KILLS.size()));
     return new Plan(
         random.nextInt(8) == 0 ? Protection.SIGNED : Protection.PLAIN,

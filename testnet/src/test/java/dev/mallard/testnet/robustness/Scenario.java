@@ -19,14 +19,21 @@ import java.util.function.Consumer;
 
 /** Runs one {@link Plan} on two new clusters, and checks the mirror's guarantees. */
 final class Scenario implements AutoCloseable {
-  /** The clusters have no authentication, and the oracle checks each key by itself. */
+  /**
+   * The risks that every promotion of the copy accepts. The old primary cannot be fenced off,
+   * because the clusters have no authentication. Differing keys are accepted because the oracle
+   * checks each key itself.
+   */
   private static final Set<Promotion.Risk> UNFENCED =
       Set.of(Promotion.Risk.UNFENCED_PRIMARY, Promotion.Risk.DIFFERING_KEYS);
 
   private static final Duration QUIET = Duration.ofSeconds(2);
   private static final int IDLE_POLLS = 5;
 
-  /** After this time without an answer, {@code promote} takes a connected primary for lost. */
+  /**
+   * After this time without a response, {@code promote} treats the primary as lost, even if its
+   * nodes are still connected.
+   */
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(20);
 
   private final Plan plan;
@@ -39,10 +46,16 @@ final class Scenario implements AutoCloseable {
   private final Workload workload;
   private final FaultInjector faults;
 
-  /** A revision up to which the copy has applied all changes, or its nodes hold them. */
+  /**
+   * A revision of the primary up to which every change is either applied on the copy, or stored by
+   * the copy's bridge nodes.
+   */
   private long heldRevision;
 
-  /** A revision that the primary had while it could answer the successful unforced promotion. */
+  /**
+   * A revision that the primary had reached when an unforced promotion succeeded while the primary
+   * was reachable. The promoted copy must have all changes up to it.
+   */
   private long reachableRevision;
 
   Scenario(
@@ -104,7 +117,10 @@ final class Scenario implements AutoCloseable {
     }
   }
 
-  /** Waits until the copy's nodes hold what the primary has now, which they cannot apply. */
+  /**
+   * Waits until the copy's bridge nodes have stored all of the primary's changes so far. They
+   * cannot apply them, because the copy's etcd is full.
+   */
   private void awaitFullCopy() {
     workload.stop();
     long written = primary.commit(new Transaction().put(Cluster.PREFIX.plus("held"), ""));
@@ -133,7 +149,8 @@ final class Scenario implements AutoCloseable {
   }
 
   /**
-   * Waits until a full copy's ledger has stopped growing, so that it looks like a complete copy.
+   * Waits until the ledger of a copy whose etcd is full has stopped growing. The copy then looks as
+   * if it had applied every change.
    */
   private void awaitIdleCopy() {
     workload.stop();
@@ -170,7 +187,7 @@ final class Scenario implements AutoCloseable {
           point.revision(), Math.max(applied, reachableRevision), "of a reachable primary");
     }
     oracle.assertPromoted(contents, point.revision());
-    // The old primary's later changes must not arrive.
+    // Read the copy again, to check that none of the old primary's later changes has arrived.
     oracle.assertPromoted(Oracle.Contents.of(copy), point.revision());
   }
 
@@ -186,7 +203,10 @@ final class Scenario implements AutoCloseable {
     primary.killNodes();
   }
 
-  /** Returns empty if the plan calls for force. */
+  /**
+   * Promotes the copy to primary without accepting further risks. Returns empty if the plan calls
+   * for a forced promotion instead.
+   */
   private Optional<RecoveryPoint> promoteUnforced() throws IOException {
     if (plan.force() == Plan.Force.AT_ONCE) {
       return Optional.empty();
@@ -239,7 +259,8 @@ final class Scenario implements AutoCloseable {
     if (warnings.isEmpty() || (isConnected && end - begin < PROBE_TIMEOUT.toNanos())) {
       report(label + ": succeeded, and must have all changes");
       reachableRevision = written;
-      // Commits can lie twice as far apart as their acknowledgements.
+      // The client sees only acknowledgements. The gap between two commits can be twice the longest
+      // gap between acknowledgements, so that gap is doubled.
       assertTrue(
           workload.longestPause(begin, end).multipliedBy(2).compareTo(QUIET) >= 0,
           "promote succeeded while the primary was being written");

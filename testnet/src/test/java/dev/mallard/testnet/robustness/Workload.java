@@ -152,8 +152,9 @@ final class Workload implements AutoCloseable {
   }
 
   /**
-   * Puts a key with a lease. An id is not used again after a failed request or a short grant,
-   * because the request or the expiry could hit the next grant.
+   * Puts a key with a lease. A lease id is not used again after a failed request or a lease with a
+   * short TTL. The delayed request, or the expiry, could otherwise affect the next lease with that
+   * id.
    */
   private String useLease(Key key, boolean isReplaced) throws IOException {
     int slot = random.nextInt(LEASES);

@@ -361,14 +361,19 @@ final class ArchitectureTest
         .check(all);
   }
 
-  /** Shared code asks a family to act. Neither a name nor a flag tells it which it has (ADR 44). */
+  /**
+   * Code that all chain families share must call a family's interfaces. It may not branch on the
+   * family's name or on a boolean property of the family (ADR 44).
+   */
   @Test
   void sharedCodeNeverAsksWhichFamilyItHas() throws IOException {
     String root = "bridge-node/src/main/java/dev/mallard/";
     String[] shared = {root + "cli", root + "operations/flow", root + "node", root + "watcher"};
-    // The compiler inlines a family's name, so only the sources show it.
+    // The compiler inlines the constant with a family's name, so its uses appear only in the
+    // sources and not in the class files.
     List<String> naming = Sources.matching("DEFAULT_FAMILY|\"(evm|algorand)\"", shared);
-    // These select the chains of EVM-only commands, recognize a Safe, and register a connector.
+    // These files may name a family: they select the chains of EVM-only commands, recognize a Safe,
+    // and register a connector.
     String allowed = "(BridgeOptions|SendingCommand|TransactionOptions|EvmProvider)[.]java";
     assertEquals(List.of(), naming.stream().filter(file -> !file.matches(allowed)).toList());
     String[] traits = {

@@ -56,7 +56,7 @@ final class CodesTest {
             .dropWhile(line -> !line.startsWith("- "))
             .takeWhile(line -> line.startsWith("- "))
             .map(line -> line.substring(2));
-    // Only `mallard transfer` reports gas-unavailable.
+    // The REST API's list lacks gas-unavailable, because only `mallard transfer` reports that code.
     assertEquals(
         Stream.concat(documented, Stream.of("gas-unavailable")).sorted().toList(),
         Stream.of(QuoteCode.values()).map(QuoteCode::id).sorted().toList());

@@ -76,7 +76,10 @@ interface EvmUseCaseRules {
     assertEquals(List.of(), bypasses);
   }
 
-  /** A use case that held a wrapper, or encoded its call, could pair it with another contract. */
+  /**
+   * An {@code EncodedCall} keeps call data together with its contract's address. A use case that
+   * held a generated wrapper, or encoded a call itself, could send that call to the wrong contract.
+   */
   @Test
   default void evmUseCasesBuildEveryCallAsAnEncodedCall() {
     List<String> bypasses =

@@ -12,14 +12,17 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * The rules that keep plans data, which one executor sends (ADR 44). They run as part of {@link
- * ArchitectureTest}, so that the classes are imported once.
+ * The rules that a plan is plain data, and that only the executor sends its transactions (ADR 44).
+ * They run as part of {@link ArchitectureTest}, so that the classes are imported once.
  */
 interface ExecutorRules {
   /** Returns the production classes of all modules. */
   JavaClasses all();
 
-  /** The one such value holds the names under which chains are displayed, and decides nothing. */
+  /**
+   * The only ThreadLocal or ScopedValue allowed is that of {@code ChainNames}, which holds the
+   * chains' display names and affects no decision.
+   */
   @Test
   default void noThreadStateSteersAnOperation() {
     assertEquals(
@@ -27,7 +30,10 @@ interface ExecutorRules {
         callers(uses("ScopedValue[.]newInstance|(Inheritable)?ThreadLocal[.].*")));
   }
 
-  /** An export or a skipped step is a result, which no handler of failures may swallow or retry. */
+  /**
+   * The executor must return an export or a skipped step as a result. If it threw an exception for
+   * them, a handler of failures could swallow it or retry the step.
+   */
   @Test
   default void theOnlyExceptionOfTheExecutorIsAFailure() {
     List<String> exceptions =
@@ -85,8 +91,9 @@ interface ExecutorRules {
   }
 
   /**
-   * A step's functions can send only by way of an executor or of the test networks' methods.
-   * Planners use neither, and no function that a command defines executes a plan.
+   * A function in a plan's step could send a transaction only through an executor, or through the
+   * methods for test networks. This rule checks that planners use neither, and that no lambda
+   * executes a plan.
    */
   @Test
   default void noStepHoldsCodeThatSends() {
@@ -111,13 +118,15 @@ interface ExecutorRules {
             "Wallet.send"),
         callers(
             uses("Unrecorded[.].*|ChainClient[.](transact|deploy|transfer)|Wallet[.]send|AppDeployment[.]run|GatewayContract[.]install")
-                // This leaves out RefusedPayout.Unrecorded.
+                // This filter excludes the unrelated nested class RefusedPayout.Unrecorded, whose
+                // name also matches.
                 .filter(use -> use.getTargetOwner().isTopLevelClass())));
   }
 
   /**
-   * An account that is opened without its earlier runs does not know what they have paid. These
-   * callers only read, or serve test networks.
+   * An account that is opened without {@code EarlierRuns} does not know what interrupted runs have
+   * already paid, and could pay again. The callers listed here may do so because they only read, or
+   * serve test networks.
    */
   @Test
   default void onlyReadersOpenAnAccountWithoutItsEarlierRuns() {

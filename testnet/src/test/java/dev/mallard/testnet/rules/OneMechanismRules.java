@@ -128,7 +128,10 @@ interface OneMechanismRules {
     assertEquals(List.of("PayoutEvent", "PayoutReader"), readers);
   }
 
-  /** The library and the connectors share no module that depends on Vert.x. */
+  /**
+   * The Picsou library and the connectors each need their own class that configures Vert.x, because
+   * no module that both import depends on Vert.x.
+   */
   @Test
   default void oneClassOfTheLibraryAndOneOfTheConnectorsConfigureVertx() {
     noClasses()
@@ -156,7 +159,10 @@ interface OneMechanismRules {
     assertEquals(List.of("open"), uses);
   }
 
-  /** A view of a pooled array is the only way to see another bundle's bytes. */
+  /**
+   * A pooled array is reused for other bundles, so code that reads the array directly could see
+   * another bundle's bytes. Only the codecs may do that.
+   */
   @Test
   default void onlyTheCodecsReadPooledArrays() {
     noClasses()

@@ -12,7 +12,11 @@ interface ScenarioRules {
   /** Returns the production classes of all modules. */
   JavaClasses all();
 
-  /** Ctrl-C leaves any other folder behind. {@code unpack} creates its own inside such a folder. */
+  /**
+   * Only a {@code TemporaryFolder} is deleted on Ctrl-C, so any other temporary folder would be
+   * left behind. {@code PackageBench.unpack} is allowed because it creates its folder inside a
+   * {@code TemporaryFolder}.
+   */
   @Test
   default void oneClassCreatesTheTemporaryFoldersOfScenarios() {
     List<String> creators =

@@ -41,9 +41,10 @@ import org.web3j.crypto.ECKeyPair;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Runs the stories of all sending commands without {@code --key}. With a signer, the chains must
- * include the same transactions as with a keystore. An export must reach the state that the story
- * goes on from, or be refused with its reason.
+ * Runs the scenarios of all sending commands without {@code --key}. With an external signer, the
+ * chains must include the same transactions as with a keystore. If a command exports its
+ * transactions instead, executing them must reach the state that the scenario's next command needs,
+ * or the command must refuse with the expected reason.
  */
 final class EveryCommandTest {
   private static final Pattern KEY = Pattern.compile(" --key (\\S+)");
@@ -260,7 +261,10 @@ final class EveryCommandTest {
         });
   }
 
-  /** The story's own keys sign the files. {@link MultisignatureTest} signs with goal. */
+  /**
+   * The test signs the exported files with the scenario's own keys. {@link MultisignatureTest}
+   * signs such files with Algorand's tool {@code goal}.
+   */
   @Test
   @Tag("clients")
   void unsignedFilesOnAlgorand() throws Exception {
@@ -291,7 +295,8 @@ final class EveryCommandTest {
             }
             command.run(ExportLoop.options(signer.address()));
           } else if (command.line().startsWith("validator fees ")) {
-            // The account cannot claim on the EVM chain.
+            // The Algorand account cannot claim fees on the EVM chain, so leave out that chain's
+            // file.
             String line = command.line().replace(" --chain ./evm.toml", "");
             assertTrue(
                 new Command(command.cli(), command.folder(), line, command.keystore())

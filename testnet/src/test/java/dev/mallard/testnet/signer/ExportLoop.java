@@ -36,8 +36,8 @@ public final class ExportLoop {
   }
 
   /**
-   * Executes each file, and returns the first run that writes none. An early repeat must name the
-   * same file.
+   * Repeats a command, and has the owners execute each file that it exports. Returns the first run
+   * that exports none. A repeat before a file is executed must name that same file.
    */
   public static Result complete(Interrupter cli, String line, Owners owners) throws Exception {
     for (int files = 0; files < FILES_MAX; files++) {

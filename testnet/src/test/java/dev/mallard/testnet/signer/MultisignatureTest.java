@@ -90,7 +90,8 @@ final class MultisignatureTest extends OneChain {
       Unrecorded.run(evm.transaction(call));
     }
 
-    // Admitting the candidates is harmless, but the first epoch is permanent.
+    // The exported file that admits the candidate validators is harmless, and may be discarded. The
+    // file that begins the first epoch is irreversible, and may not.
     String exporting = connect + " --yes" + ExportLoop.options(account);
     multisig.execute(
         ExportLoop.file(cli.run(exporting + " --discard " + ExportLoop.file(cli.run(exporting)))));
@@ -148,7 +149,8 @@ final class MultisignatureTest extends OneChain {
 
   private void announceAndWithdrawReplacements(TestSafe safe) throws Exception {
     for (String call : List.of("announceReplacement", "withdrawReplacement")) {
-      // The repeat comes after the file's last round.
+      // The exported file is valid for one round, so the command is repeated only after that file
+      // has expired.
       String line = "council call Outbox." + call + " 71 --at 4160 --valid-rounds 1" + FILES;
       complete(
           line,

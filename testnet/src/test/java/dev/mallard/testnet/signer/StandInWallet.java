@@ -17,7 +17,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A wallet's JSON-RPC that approves at once. As Frame, it signs only what it sends itself. */
+/**
+ * A fake wallet's JSON-RPC endpoint, which approves every prompt at once. When it imitates the
+ * wallet Frame, it signs only the transactions that it also broadcasts itself.
+ */
 public final class StandInWallet implements AutoCloseable {
   final AtomicInteger prompts = new AtomicInteger();
   volatile Credentials key;
@@ -25,7 +28,10 @@ public final class StandInWallet implements AutoCloseable {
   volatile boolean declines;
   volatile boolean losesResult;
 
-  /** Runs in place of the broadcast, as if the wallet had another node. */
+  /**
+   * If set, receives each signed transaction instead of the chain, as if the wallet broadcast
+   * through another chain node.
+   */
   volatile Consumer<String> otherNode;
 
   private final boolean isFrame;

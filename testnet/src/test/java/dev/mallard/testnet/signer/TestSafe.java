@@ -105,8 +105,8 @@ public final class TestSafe {
   }
 
   /**
-   * Returns the input of execTransaction. With a gas limit, a failure of the calls does not revert
-   * it.
+   * Returns the signed call data of the Safe's {@code execTransaction}. If {@code gas} is not zero,
+   * that transaction succeeds even when the calls in it fail.
    */
   String signed(List<JsonNode> calls, long gas) throws IOException {
     boolean isSingle = calls.size() == 1;

@@ -1,4 +1,4 @@
-/** Tests of bridge keys that a remote signer holds. */
+/** Tests of keys that a remote signer, a wallet or a multisignature account holds. */
 @NullMarked
 package dev.mallard.testnet.signer;
 

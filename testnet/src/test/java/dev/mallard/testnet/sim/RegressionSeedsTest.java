@@ -58,8 +58,9 @@ class RegressionSeedsTest {
   }
 
   /**
-   * One destination replica's ack is a quack, so bundles with a short queue are quacked long before
-   * the others. Under overload, that must not make the others appear lost.
+   * In this plan, a single destination replica's ack forms a quack. Bundles that wait in a short
+   * send queue are therefore quacked long before the others. Under overload, that must not make the
+   * others appear lost.
    */
   @Test
   @Tag("FLOW-3")

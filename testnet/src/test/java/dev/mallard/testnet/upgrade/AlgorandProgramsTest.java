@@ -14,7 +14,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class AlgorandProgramsTest {
   private static final String RESOURCES = "/dev/mallard/contracts/";
 
-  /** All generations share the logic signatures, which give each bridge key its account. */
+  /**
+   * All releases of the programs share one file of logic signatures, from which each bridge key's
+   * Algorand account is derived.
+   */
   @ParameterizedTest
   @CsvSource({
     "algorand-0.3.0, Outbox.arc56.json",

@@ -41,7 +41,7 @@ import org.apache.tuweni.bytes.Bytes;
  * must not change.
  */
 public final class IndexScript {
-  /** No earlier step rewinds a stream. */
+  /** The first step of the script that may rewind a stream. */
   static final int FIRST_REWIND = 60;
 
   private static final StreamId OUT = new StreamId(new RsmId(1), new RsmId(2));
@@ -50,7 +50,10 @@ public final class IndexScript {
   private static final int[] BUNDLE_SIZES = {1, 64, 3, 17, 1, 130, 2, 65};
   private static final int ACCOUNTS = 9;
 
-  /** Only finalized stages have a time from this one. */
+  /**
+   * The script gives finalized stages times at or above this value, and all other stages lower
+   * times.
+   */
   private static final long FINAL_MILLIS = 1_000_000_000;
 
   private static final BridgeAddress BRIDGE = address(0);
@@ -79,7 +82,10 @@ public final class IndexScript {
             Integer.parseInt(args[4])));
   }
 
-  /** Runs steps {@code from} to {@code end}, exclusive. It reopens the store at each 50th. */
+  /**
+   * Runs the steps from {@code from} up to, but excluding, {@code end}, and returns the index's
+   * responses. It reopens the store at every 50th step.
+   */
   static List<String> run(Path folder, long seed, int kept, int from, int end)
       throws StoreException {
     List<String> responses = new ArrayList<>();
@@ -200,8 +206,9 @@ public final class IndexScript {
   }
 
   /**
-   * Only even messages get an unhandled response, and their finalized receipts report no failure.
-   * That leaves the one intended difference from 0.2.0 to {@link UnhandledResponses}.
+   * Sets the outcome of each message with an even index to executed. Only those messages get an
+   * unhandled response, and this version and 0.2.0 differ on purpose for an unhandled response that
+   * reports a failure. {@link UnhandledResponses} tests that difference separately.
    */
   private static List<Outcome> executedIfEven(long first, List<Outcome> outcomes) {
     return IntStream.range(0, outcomes.size())
@@ -234,7 +241,10 @@ public final class IndexScript {
     }
   }
 
-  /** Waits for two markers in turn, because a batch is readable before its pruning is done. */
+  /**
+   * Waits until the index has written and pruned all updates so far. It writes two marker updates
+   * in turn, because the first marker becomes readable before the pruning of its batch is done.
+   */
   private void awaitWritten(int phase) throws StoreException {
     long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
     for (int round = 0; round < 2; round++) {
@@ -285,7 +295,8 @@ public final class IndexScript {
   }
 
   /**
-   * Uses the text of a message, because 0.2.0 names a component differently and has no accounts.
+   * Describes a message by editing its {@code toString()}. Its accessors cannot be used, because in
+   * release 0.2.0 the record names one component differently and has no accounts.
    */
   private static String describe(MessageRecord message) {
     String text = message.toString().replaceFirst("[a-z]+=MessageOutcome", "");
@@ -311,7 +322,10 @@ public final class IndexScript {
         payload.slice(0, pick(isTransfer ? List.of(100, 120) : List.of(9, 100, 120))));
   }
 
-  /** A repeated entry stays retryable or not, because {@link #mayFinalizeRetry} relies on that. */
+  /**
+   * Returns random flags, in which {@code KEEP} depends only on the index. An entry that the script
+   * repeats is thus always or never retryable, which {@link #mayFinalizeRetry} relies on.
+   */
   private int flags(long at) {
     return (random.nextInt(32) & ~OutboxEntry.KEEP) | (at % 4 < 2 ? OutboxEntry.KEEP : 0);
   }

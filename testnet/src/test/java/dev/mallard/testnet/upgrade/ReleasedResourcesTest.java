@@ -41,7 +41,10 @@ final class ReleasedResourcesTest {
     }
   }
 
-  /** Looks for the file's content in its own folder, and in the folders named after releases. */
+  /**
+   * Returns whether this build has a resource with the released file's content, either in the same
+   * folder or in a copy of that folder that is named after a release.
+   */
   private static boolean isKept(Path file) throws IOException {
     byte[] released = read(file.toUri().toURL());
     List<String> suffixes = new ArrayList<>(List.of(""));

@@ -42,7 +42,10 @@ final class Relocation {
     }
   }
 
-  /** Nothing in a class file depends on a constant's offset, so its length may change. */
+  /**
+   * Replaces the type names in a class file's constant pool. A name may change its length, because
+   * nothing in a class file depends on a constant's byte offset.
+   */
   private byte[] relocate(byte[] classFile) {
     String bytes = new String(classFile, ISO_8859_1);
     for (PoolEntry entry : ClassFile.of().parse(classFile).constantPool()) {

@@ -34,10 +34,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.web3j.utils.Numeric;
 
-/** Shares one account's nonces between a confirmation and a pause, in a real transaction pool. */
+/**
+ * Tests that the watcher's confirmation of a route's payout and its pause share one account's
+ * nonces correctly, in a real transaction pool.
+ */
 @Tag("system")
 final class ChainKeyTest {
-  /** Less than the time that an urgent command gives to another program's transaction. */
+  /**
+   * A timeout that is shorter than the time for which an urgent command, such as a pause, waits for
+   * another program's pending transaction.
+   */
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   @Test
@@ -51,7 +57,7 @@ final class ChainKeyTest {
         String address = account.address().toHex();
         BigInteger nonce = chain.nonce(address);
         chain.node().order("evm_setAutomine", false);
-        // Any plan can stand for a confirmation.
+        // Any transaction will do, so a pause stands in for the confirmation of a payout.
         var _ =
             threads.submit(
                 () -> key.confirm(0, new CompletableFuture<>(), planner -> pause(planner, 92)));

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Tests the rounds on real chains, and the comparison of their results. */
+/**
+ * Tests the benchmark of installed packages: its rounds of measurements on real chains, and the
+ * comparison of their results.
+ */
 final class PackageBenchTest {
   private static final ChainsRound.Settings SMALL =
       new ChainsRound.Settings(Set.of(Part.values()), "1/1", 40, 1, false);
@@ -113,7 +116,10 @@ final class PackageBenchTest {
     }
   }
 
-  /** The replay ends only if the chains pay out every transfer again without nodes. */
+  /**
+   * A round includes a replay of its transfers without bridge nodes. The replay ends only if the
+   * chains pay out every transfer again.
+   */
   @Test
   @Tag("system")
   @Tag("daily")

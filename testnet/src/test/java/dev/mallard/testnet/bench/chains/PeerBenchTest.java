@@ -56,7 +56,7 @@ final class PeerBenchTest {
         notes.contains("not the Rust relayer") && notes.contains("TrustedRelayerIsm"), notes);
   }
 
-  /** Installs Hyperlane. */
+  /** This test installs Hyperlane, the bridge with which the benchmark compares Mallard. */
   @Test
   @Tag("clients")
   @Timeout(value = 15, unit = TimeUnit.MINUTES)

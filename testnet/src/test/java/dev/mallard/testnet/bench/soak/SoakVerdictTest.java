@@ -23,14 +23,18 @@ final class SoakVerdictTest {
 
   private static final double MIB = 1 << 20;
 
-  // The suspect node's figures, by the number of messages received.
+  // The resource use of the node named "suspect", as functions of the number of messages received.
+  // Tests replace these functions.
   private LongToDoubleFunction memory = _ -> 250;
   private LongToDoubleFunction files = _ -> 100;
   private LongToDoubleFunction wal = _ -> 50;
   private LongToDoubleFunction heap = _ -> 30;
   private LongFunction<FamilySize> records = _ -> new FamilySize(4_096, 50 << 20);
 
-  /** Judges a run of the suspect node beside a larger node that is steady. */
+  /**
+   * Returns the soak test's verdict on made-up samples of two nodes: "suspect", whose figures the
+   * test sets, and "steady", whose figures are higher but constant.
+   */
   private Scorecard judge(int retention, long sampled) {
     SoakVerdict verdict = new SoakVerdict(MILLION, retention);
     List<SoakVerdict.Sample> samples = new ArrayList<>();

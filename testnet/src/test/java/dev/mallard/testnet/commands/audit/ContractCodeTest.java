@@ -102,7 +102,10 @@ final class ContractCodeTest {
     }
   }
 
-  /** Since 0.4.0, a contract has the sources of the release that added or last changed it. */
+  /**
+   * Returns the compilation whose sources are expected for a contract of the given build. Since
+   * release 0.4.0, those are the sources of the release that added or last changed the contract.
+   */
   private static Compilation sourceOf(String contract, Compilation build) {
     if (!Set.of("0.5.0", "0.6.0").contains(build.release())) {
       return build;

@@ -59,7 +59,10 @@ final class FullDeployment {
   private final Compilation build;
   private final List<String> options = new ArrayList<>();
 
-  /** Uses the Cosmos adapter in a release that lacks the named one. */
+  /**
+   * Deploys the contracts of a build. If the build lacks the named stake adapter, it deploys the
+   * Cosmos adapter instead.
+   */
   FullDeployment(SetupChain chain, Compilation build, String adapter) throws Exception {
     this.chain = chain;
     this.build = build;
@@ -167,7 +170,10 @@ final class FullDeployment {
     Files.writeString(chain.path, chain.file().withGateway(gateway).toToml());
   }
 
-  /** Deploys and lists a gas pool, and a route that creates its token. */
+  /**
+   * Deploys a gas pool, and a token route that creates its own token, and lists both in the chain
+   * file.
+   */
   private void addApplications(Address outbox) throws IOException {
     var custody =
         new TokenRoute.Custody(

@@ -74,7 +74,10 @@ final class ReleasedBuildsTest {
     }
   }
 
-  /** Otherwise {@code mallard sources} could choose a build with another constructor. */
+  /**
+   * If two builds shared their runtime code but not their creation code, {@code mallard sources}
+   * could choose the build with the wrong constructor.
+   */
   @Test
   void theRuntimeCodeDeterminesTheCreationCode() throws IOException {
     for (Class<?> wrapper : SINCE_030) {

@@ -134,7 +134,8 @@ final class ReplacedBlocksTest {
     mallard(back).fails(OTHER_BLOCK, "The tokens may never arrive");
     assertEquals(block, b.rpc.blockNumber(), "no transaction was sent");
 
-    // A node's RPCs are not the holder's choice, so its quote only shows the finding.
+    // A holder does not choose the RPCs that a node reads, so a node's quote shows the finding only
+    // as a warning and does not refuse the transfer.
     try (ChainGuide guide = ChainGuide.open(List.of(a.file(), b.file()))) {
       TransferRequest exit =
           TransferRequest.of(
@@ -225,7 +226,10 @@ final class ReplacedBlocksTest {
     }
   }
 
-  /** The gaps put the previous entry on each side of the boundaries between the searched ranges. */
+  /**
+   * The check searches backwards for the previous entry, in ranges of blocks. The values of {@code
+   * gap}, a number of empty blocks, put that entry on each side of a boundary between two ranges.
+   */
   @ParameterizedTest
   @ValueSource(ints = {0, 7, 8})
   void theCheckFetchesNeitherOldEntriesNorTheCodeAgain(int gap) throws Exception {

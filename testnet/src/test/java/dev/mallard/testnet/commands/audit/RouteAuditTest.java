@@ -62,7 +62,8 @@ import org.web3j.abi.datatypes.Utf8String;
 import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
- * Audits a route over three chains: a lock of the native token, and tokens of 6 and 18 decimals.
+ * Audits a token route over three chains. It locks the native token on one chain, and has tokens
+ * with 6 and 18 decimals on the other two.
  */
 @Tag("system")
 @Tag("daily")
@@ -106,7 +107,10 @@ final class RouteAuditTest {
     return listed.getLast();
   }
 
-  /** Links two contracts with a limit of ten tokens, which refills in 1,000 s. */
+  /**
+   * Connects two of a route's contracts to each other, with a rate limit of ten tokens that refills
+   * in 1,000 s.
+   */
   private static void link(TestRoute first, TestRoute second) throws IOException {
     for (TestRoute route : List.of(first, second)) {
       BigInteger capacity = TEN.pow(route.custody().decimals() + 1);
@@ -191,7 +195,8 @@ final class RouteAuditTest {
     assertHonest();
     net.deliver(C, A);
 
-    // The first fails, because no token may go to its own contract. The second exceeds the limit.
+    // The first transfer fails, because its recipient is the token's own contract. The second
+    // transfer exceeds the rate limit.
     String refused = six.custody().token().toHex();
     BigInteger failed = lock.transfer(six, refused, COIN);
     lock.transfer(six, HOLDER, COIN.multiply(TEN));
@@ -304,7 +309,8 @@ final class RouteAuditTest {
     lock.transfer(reserve, HOLDER, COIN.multiply(TWO));
     net.deliver(A, B);
     reserve.transfer(lock, HOLDER, COIN);
-    // This one exceeds both the rate limit and the reserve.
+    // This transfer exceeds both the rate limit and the native tokens that the destination's route
+    // holds for payouts.
     BigInteger delayed = lock.transfer(reserve, HOLDER, COIN.multiply(TEN).subtract(ONE));
     net.deliver(A, B);
     net.deliver(B, A);
@@ -342,7 +348,8 @@ final class RouteAuditTest {
     auditExiting(0, "--route-records=all");
     mallard(words("audit", "--route-records=0")).expect(2);
 
-    // An acknowledged loss may be among the unchecked records.
+    // The audit checks only one of the route's records, so the acknowledged loss may be in a record
+    // that it has not checked.
     String acknowledgement = "--acknowledge-shortfall=" + A + ":" + lock.address().toHex() + ":20";
     auditExiting(69, "--route-records=1", acknowledgement);
     setBalance(lock, COIN);

@@ -27,7 +27,10 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("system")
 @Tag("daily")
 final class SourcesCompileTest {
-  /** No import callback is given, so the input must be complete. */
+  /**
+   * A script that runs solc. It gives solc no callback for imports, so the input must contain every
+   * source file.
+   */
   private static final String COMPILE =
       """
       const solc = require('solc');
@@ -91,7 +94,8 @@ final class SourcesCompileTest {
   }
 
   /**
-   * A deployment has one adapter, so the others are compared with the code that would be deployed.
+   * Asserts that each other stake adapter compiles to the creation code that Mallard has for it. A
+   * deployment has only one adapter, so the others cannot be compared with code on the chain.
    */
   private static void assertAdaptersMatch(Compilation build, JsonNode output) throws IOException {
     for (String name : List.of("CosmosStaking", "QbftContractStake", "QbftHeaderStake")) {

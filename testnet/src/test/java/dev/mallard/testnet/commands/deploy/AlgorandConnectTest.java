@@ -106,7 +106,8 @@ final class AlgorandConnectTest {
   void oneAdministratorConnectsInEitherOrder(boolean isEvmFirst) throws Exception {
     evm.deploy(2);
     algorand.register(2);
-    // At this rate, Algorand's gas is the more expensive.
+    // At this exchange rate between the native tokens, gas costs more on Algorand than on the EVM
+    // chain.
     String[] command =
         isEvmFirst
             ? connect("--coin-value=4")
@@ -559,7 +560,8 @@ final class AlgorandConnectTest {
   }
 
   /**
-   * Asserts that each chain holds the other's set, and that nothing else is said of the streams.
+   * Asserts that each chain holds the other's validator set, and that comparing the chains yields
+   * no other finding about the two streams.
    */
   private void assertComplete(Deployment other) throws IOException {
     List<Finding> streams =

@@ -201,7 +201,8 @@ final class AlgorandOptionsTest {
 
   @Test
   void theCostOfConnectingIncludesTheSlots() {
-    // The streams lock 6.2286 ALGO, and 32 slots 2.6016.
+    // Connecting locks 6.2286 ALGO for the streams, and 2.6016 ALGO for 32 storage slots, each of
+    // which can hold one delayed transfer.
     mallard(deploy("--chain-id 7")).fails("at least another 8.8302 ALGO");
   }
 

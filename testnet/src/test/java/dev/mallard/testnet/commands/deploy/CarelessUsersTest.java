@@ -159,7 +159,7 @@ final class CarelessUsersTest {
                 "--rpc=" + B + "=" + url(B),
                 "--key=" + admin,
                 "--pause-unchecked=never",
-                // These two only shorten the test.
+                // These two options only make the test faster.
                 "--clock-margin=2",
                 "--audit-interval=2"),
             command -> ChildProcess.start("watcher", command, folder, folder.resolve("watch.log")));
@@ -194,7 +194,8 @@ final class CarelessUsersTest {
     honest.await("the quote's refusal", () -> refusals(quote).contains("stream-diverged"));
     assertEquals(1, execute(null, "audit " + network.file(A) + " " + network.file(B)));
 
-    // This return gets the ID of the forged payout that was paid.
+    // This transfer back to the origin chain gets the same message ID as the forged transfer that
+    // was already paid.
     String id = B + "-" + A + "-" + (DEPOSITS + 1);
     String exit = "transfer --amount 1 --from " + B + " --token " + wrapped().toHex();
     BigInteger before = a.balance(NATIVE, holder());

@@ -75,7 +75,8 @@ final class RemoteChecksTest {
         config, text.replace("[[remote]]\n", "[[remote]]\nprice-feed = \"" + feed + "\"\n"));
     String name = "price feed of chain 31434";
     long now = local.client.blocks().latest().timestampSeconds();
-    // This code answers both calls of a feed: 8 decimals, and the given price and time.
+    // This bytecode imitates a price feed. Its one return value serves for both calls, and holds 8
+    // decimals and the given price and time.
     String code = "0x600860005263%08x60205263%08x60605260a06000f3";
 
     assertEquals(List.of("price-feed warning"), rows(name));

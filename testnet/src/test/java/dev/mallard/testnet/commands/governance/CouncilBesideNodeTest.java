@@ -91,7 +91,10 @@ final class CouncilBesideNodeTest {
     }
   }
 
-  /** Puts a proxy in front of the commands, and lets them pay more than the node. */
+  /**
+   * Routes the commands' RPC requests through a proxy, gives the commands a higher tip than the
+   * node pays, and returns the council contract.
+   */
   private Council connect(NetworkState.Side side) throws IOException {
     ChainFile file = ChainFile.read(folder.chainFile(side.chainId()));
     chain = ChainClient.connect(file);

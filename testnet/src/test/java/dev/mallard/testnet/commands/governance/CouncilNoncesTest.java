@@ -162,7 +162,10 @@ final class CouncilNoncesTest {
     return callView(council.count());
   }
 
-  /** Mines another transaction of the account just before each of the next such requests. */
+  /**
+   * Uses up the account's nonce, by mining another transaction of that account, just before each of
+   * the next {@code times} requests for {@code method}.
+   */
   private void takeNonces(String method, int times, boolean isFinal) {
     AtomicInteger left = new AtomicInteger(times);
     proxy.setRules(

@@ -39,7 +39,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.web3j.utils.Numeric;
 import tools.jackson.databind.JsonNode;
 
-/** One validator's proposals keep neither nodes nor commands from the other validators' votes. */
+/**
+ * Tests that a flood of council proposals by one validator does not hide the other validators'
+ * votes from nodes or commands.
+ */
 @Tag("system")
 @Tag("daily")
 final class ProposalFloodTest {
@@ -48,7 +51,10 @@ final class ProposalFloodTest {
   private static final RsmId DESTINATION = new RsmId(B);
   private static final int FLOOD = 1_001;
 
-  /** The number of one validator's newest approvals that are read in a flood. */
+  /**
+   * When the council is flooded with proposals, only this many of each validator's newest approvals
+   * are read.
+   */
   private static final int VALIDATOR_SHARE = 32;
 
   @AutoClose private ChainNetwork network;
@@ -75,7 +81,8 @@ final class ProposalFloodTest {
       byte[] data =
           chain.priceCouncil(DESTINATION, honest).orElseThrow().calls().propose(price).toArray();
       String filler = council.propose(honest.toHex(), new byte[4]).encodeFunctionCall();
-      // Both validators approve two proposals, and the second loses its quorum again.
+      // Both validators approve proposals 1 and 2. The flooder then withdraws its approval of
+      // proposal 2, which thereby loses its quorum.
       send(honest, filler, 2);
       submit(flooder, council.approve(BigInteger.ONE, true).encodeFunctionCall(), 1);
       submit(flooder, council.approve(BigInteger.TWO, true).encodeFunctionCall(), 1);

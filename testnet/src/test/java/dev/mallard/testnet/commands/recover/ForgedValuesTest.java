@@ -78,8 +78,9 @@ import org.web3j.abi.EventEncoder;
 import org.web3j.utils.Numeric;
 
 /**
- * Checks that no value that a certificate can set hides a stream or crashes a reader. The
- * validators of chain 72 forge on chain 71, whose payouts are paused.
+ * Checks that no value in a forged but validly certified entry hides a stream or crashes the code
+ * that reads it. The validators of chain 72 forge entries that chain 71 accepts, and chain 71's
+ * payouts are paused.
  */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -257,7 +258,8 @@ final class ForgedValuesTest {
     long index = Long.parseLong(id.substring("71-72-".length()));
     chains.b.advanceTime(Duration.ofDays(1));
     bridge.deliver(id).succeeds("expired");
-    // The Inbox keeps the genuine answer, because the TokenBridge reverts while it arrives.
+    // The TokenBridge reverts while the genuine response arrives, so the Inbox stores that response
+    // for a retry.
     String address = origin.bridge().getContractAddress();
     String code = origin.rpc.ask("eth_getCode", address, "latest");
     origin.rpc.order("anvil_setCode", address, "0x60006000fd");
@@ -280,7 +282,8 @@ final class ForgedValuesTest {
 
     bridge.run("claim --dry-run").succeeds("retry the response to " + id);
     bridge.run("claim " + id).succeeds("done: retry the response to " + id);
-    // Only the forged answers are left, at indexes that chain 72 has not reached.
+    // Only the forged responses are still stored. They have indexes that chain 72's Outbox has not
+    // reached.
     bridge.run("claim").succeeds("it is forged, or that chain's RPC").omits("retry the response");
     bridge.run("retry " + id).fails("a transfer is refunded instead");
   }
@@ -310,7 +313,8 @@ final class ForgedValuesTest {
     Forger opposite = new Forger(origin, source, List.of(VALIDATOR));
     List<Inbox.Entry> entries = new ArrayList<>(opposite.pending());
     Inbox.Entry real = entries.removeLast();
-    // The copy expires. The Inbox keeps its response, because the Outbox takes none.
+    // The forged copy of the transfer expires. It names the Outbox as its sender, and the Outbox
+    // handles no responses, so the Inbox stores the response for a retry.
     entries.add(
         new Inbox.Entry(
             real.index,
@@ -417,10 +421,14 @@ final class ForgedValuesTest {
     }
   }
 
-  /** Sets the top bit of each word that the Inbox hashes whole, but reads as a smaller type. */
+  /**
+   * Delivers a forged entry with the top bit set in each field that the Inbox hashes as a whole
+   * 256-bit word, but reads as a smaller type.
+   */
   private void forgeDirtyBits() throws Exception {
     Inbox.Entry entry = InboxCalls.entry(dust().at(2, 0));
-    // The forger hashes these fields, while the call data is encoded from the original values.
+    // The forger computes the entry's hash from these changed fields. The call data is encoded from
+    // the original values, so the same bits are set in it below.
     entry.sender = Numeric.toHexStringWithPrefix(Numeric.toBigInt(entry.sender).setBit(255));
     entry.recipient = Numeric.toHexStringWithPrefix(Numeric.toBigInt(entry.recipient).setBit(255));
     entry.gasLimit = entry.gasLimit.setBit(255);

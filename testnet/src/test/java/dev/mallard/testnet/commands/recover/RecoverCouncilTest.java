@@ -43,7 +43,8 @@ final class RecoverCouncilTest {
         Numeric.hexStringToByteArray(origin.bridge().prolongPause(source.id).encodeFunctionCall());
     var proposal = council.propose(origin.bridge().getContractAddress(), prolong);
 
-    // The first proposal is about to close when the prolongation falls due.
+    // The minority proposes to prolong the pause so early that its proposal is about to lapse when
+    // the prolongation is due.
     origin.send(origin.key(MINORITY), council, proposal);
     advance(Duration.ofDays(11));
     origin.client.transact(
@@ -58,7 +59,8 @@ final class RecoverCouncilTest {
     origin.send(origin.key(MINORITY), council, proposal);
     BigInteger end = origin.bridge().pausedUntil(source.id).send();
 
-    // The clock stands still, so the second validator finds a quorum whose delay is running.
+    // Stop the chain's clock, so that the second validator finds a proposal that has its quorum but
+    // still waits for the council's delay.
     origin.rpc.order("anvil_setBlockTimestampInterval", 0);
     assertContains(protect(0), "done: approve TokenBridge.prolongPause");
     assertFalse(council.agrees(BigInteger.ONE, origin.key(0).address().toHex()).send());

@@ -62,7 +62,10 @@ import org.web3j.protocol.core.methods.response.Log;
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class RecoverRunTest {
-  /** The gas limit that one step of a rewind also stays below. */
+  /**
+   * A bound on the gas limit of the recovery's transactions. It also holds for each step of the
+   * rewind that undoes the forged entries in the Inbox.
+   */
   private static final long TRANSACTION_GAS_MAX = 4_000_000;
 
   @AutoClose private final Chains opened = new Chains(Access.COMMAND);
@@ -103,7 +106,8 @@ final class RecoverRunTest {
     String export = " --export " + exports + " --account " + Accounts.address(ChainPair.ADMIN);
     String output = mallard(words("recover run --yes --confirm slash" + export)).text();
     assertContains(output, "\"slash\" on chain 72 was left out: any account can take it");
-    // A Safe's first exported step ends the command.
+    // For a Safe, the command would end after the first step that it exports. The note on the
+    // slashing must therefore precede the pause.
     assertTrue(output.indexOf("\"slash\"") < output.indexOf("\"pause\""), output);
     assertFalse(origin.bridge().isPaused(source.id).send());
 
@@ -221,7 +225,8 @@ final class RecoverRunTest {
   void waitingKeepsThePauseAfterTheSourceHasSentTheEntries() throws Exception {
     String snapshot = source.snapshot();
     sendMessage();
-    // The false bundle number stays slashable, so the stream keeps a step after its correction.
+    // Signing the false bundle number stays slashable, so the recovery still has a step for this
+    // stream after the source has really sent the entries.
     forger.deliver(forger.pending(), 3);
     source.revert(snapshot);
     pause(chains.a, origin, source);
@@ -267,7 +272,8 @@ final class RecoverRunTest {
       assertContains(waiting.awaitOutput("Next:"), "cannot prolong the pause on chain 71");
     }
 
-    // The key may be the administrator's on the chain that cannot be read.
+    // While one chain is unreachable, the command cannot rule out that the key is that chain's
+    // administrator.
     ChainFile direct = bridge.b.file();
     try (DialectProxy proxy = new DialectProxy(direct.rpc())) {
       proxy.setRules(List.of(DialectRules.http(_ -> true, 403, "gone")));
@@ -291,7 +297,8 @@ final class RecoverRunTest {
       old.deliver(old.transfer("--from 71 --amount 10")).succeeds();
       signer.deliver(signer.pending(), 1);
       old.transfer("--from 72 --amount 3 --token " + old.b.wrapped(old.a, NATIVE));
-      // This genuine arrival has the refund's index, token, amount and recipient.
+      // This genuine transfer arrives with the same index, token, amount and recipient as the
+      // refund.
       String holder = Accounts.address(ChainPair.HOLDER);
       BigInteger zero = BigInteger.ZERO;
       BigInteger deadline =
@@ -329,14 +336,15 @@ final class RecoverRunTest {
       DeployedChain sender = new DeployedChain(old.b.file(), from.client);
       OutboxEntry real = new SentSearch(sender, to.id).require(1).entry();
       OutboxEntry larger = ForgedValues.withAmount(real, tokens(5)).at(1, 0);
-      // The contracts also refund a payload that is too short for a call.
+      // The extra byte is too short to describe a call of the recipient, but the contracts still
+      // refund such a transfer.
       OutboxEntry padded = larger.withPayload(Bytes.concatenate(larger.payload(), Bytes.of(0)));
       OutboxEntry malformed = real.withPayload(real.payload().slice(0, 99)).at(2, 0);
       signer.deliver(
           List.of(expiredCopy(InboxCalls.entry(padded)), expiredCopy(InboxCalls.entry(malformed))),
           1);
 
-      // The refund exceeds the escrow, so the Inbox keeps the response.
+      // The refund exceeds the escrow and fails, so the Inbox stores the response for a retry.
       old.deliver("71-72-2").succeeds();
       mallard(old.readOnlyCommand("recover", "status", "--from", "72"))
           .fails("chain 72 keeps the refund of the forged transfer 72-71-1: 5 native");
@@ -461,10 +469,14 @@ final class RecoverRunTest {
         source.outbox().send(origin.id, Forger.ACCOUNT, gas, zero, zero, new byte[0], zero));
   }
 
-  /** Lets a new validator outweigh the signer. The cap on new stake admits one wei a week. */
+  /**
+   * Starts an epoch in which a new validator outweighs the one that signed the forgery. The
+   * StakeRegistry admits one wei of new stake a week, so the bond grows in steps.
+   */
   private void replaceValidator() throws Exception {
     BridgeKey key = Accounts.key(ChainPair.OTHER);
-    // The destination's clock stands still meanwhile, so that its announcement does not lapse.
+    // Only the source's clock advances here, so that the destination's announcement of the new
+    // validator set does not lapse.
     for (int bond = 1; bond <= 21; bond++) {
       source.join(source.wallet(key), key, 700, BigInteger.valueOf(bond));
       source.advanceTime(Duration.ofDays(7), 3);
@@ -505,7 +517,10 @@ final class RecoverRunTest {
         opened.open(destination).time());
   }
 
-  /** Polls twice, so that the clock margin passes and the steps are read again. */
+  /**
+   * Lets the watcher poll twice, an hour apart, and returns its alerts. In that time the watcher's
+   * margin for clock differences passes, and it reads the recovery's steps again.
+   */
   private Map<String, String> poll(SteppedWatcher watcher) throws IOException {
     for (int polls = 0; polls < 2; polls++) {
       advance(Duration.ofHours(1));

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests when {@code mallard resume} ends the pause of chain 71 for chain 72. */
+/** Tests when {@code mallard resume} may end chain 71's pause of the traffic from chain 72. */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ResumeGuardTest {
@@ -86,7 +86,8 @@ final class ResumeGuardTest {
   @Test
   void anInboxPauseMayEndOnlyWhilePayoutsStayPaused() throws Exception {
     forger.deliver(List.of(forger.noOpMessage(3)), 3);
-    // The source now has as many entries, so only the accumulator shows the forgery.
+    // The pause makes the source send an entry too. Both ends then have the same number of entries,
+    // so only the accumulator shows the forgery.
     chains.b.send(source.outbox(), source.outbox().setPaused(origin.id, true));
     chains.a.send(origin.inbox(), origin.inbox().setPaused(source.id, true));
     assertRefused(resume(""), "did not send");

@@ -93,7 +93,10 @@ final class StoredForgeryTest {
     return mallard(status, "--json").fails().json().at("/streams/0/next").toString();
   }
 
-  /** Bonds a new validator up to the stake floor, at the weekly cap, and starts an epoch. */
+  /**
+   * Bonds a new validator until it has the minimum total stake of an epoch, and starts that epoch.
+   * It adds one wei a week, the most that the StakeRegistry admits.
+   */
   private static void replaceValidators(DevChain chain, BridgedChain source) throws Exception {
     BridgeKey key = Accounts.key(OTHER);
     source.join(source.wallet(key), key, 700, ONE);

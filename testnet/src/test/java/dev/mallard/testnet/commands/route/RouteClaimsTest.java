@@ -186,7 +186,8 @@ final class RouteClaimsTest {
     await(id, "refund: paid");
     assertEquals(AMOUNT.shiftLeft(1), locked());
 
-    // A payout is due only from its confirmation on, and from the end of the route's pause.
+    // A payout becomes due only when the route's verifier has confirmed it, and the route's pause
+    // has ended.
     BigInteger third = BigInteger.valueOf(3);
     destination.send(ZERO, destination.wrapper().setRoles(holder, holder, holder));
     byte[] cause = callView(destination.wrapper().causeOf(third));

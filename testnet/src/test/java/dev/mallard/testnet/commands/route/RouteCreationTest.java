@@ -109,7 +109,8 @@ final class RouteCreationTest {
     assertEquals(nonces, nonces());
 
     Result status = failing("route status");
-    // A missing log and a call to a factory look the same as an RPC without history.
+    // If the creation left no log or went through a factory, the command cannot tell the forgery
+    // from a genuine route whose history the RPC has pruned.
     String[] reason =
         switch (forgery) {
           case WITHOUT_LOG ->
@@ -384,7 +385,10 @@ final class RouteCreationTest {
         chain.client.transact(forger, factory, ZERO, data).getLogs().getFirst().getAddress());
   }
 
-  /** Returns code that copies the payload to memory, and leaves its length for {@code end}. */
+  /**
+   * Returns EVM code that runs {@code start}, copies {@code payload} to memory, and runs {@code
+   * end} with the payload's length on the stack.
+   */
   private static String withCopy(String start, String payload, String end) {
     HexFormat hex = HexFormat.of();
     int offset = (start.length() + end.length()) / 2 + 10;
@@ -400,7 +404,10 @@ final class RouteCreationTest {
     return chains.runWithKey(admin, line, bridge.files("--chain"));
   }
 
-  /** Asserts that only the pool on the given chain has problems, and that they have the parts. */
+  /**
+   * Asserts that only the gas pool on the given chain has problems, and that their text contains
+   * the given strings.
+   */
   private static void assertBlames(long chain, String... parts) {
     JsonNode pools = failing("gas-pool status --json").json().get("pools");
     assertEquals(2, pools.size());

@@ -44,7 +44,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Tests when {@code route deploy} opens, corrects or refuses a link, and what follows from it. */
+/**
+ * Tests when {@code route deploy} opens, corrects or refuses a link, which is a token route's
+ * connection to its contract on another chain. Also tests the effects on transfers.
+ */
 @Tag("system")
 @Tag("daily")
 final class RouteLinkingTest {
@@ -248,7 +251,7 @@ final class RouteLinkingTest {
     bridge.deliver(bridge.sendByRoute(tokens(5))).succeeds();
     String refundTo = "0x" + "be".repeat(20);
     BigInteger fee = reserve.quote(chains.a.id).send();
-    // The lock refuses to pay the Inbox, so this transfer fails.
+    // The route that locks the tokens refuses the Inbox as a recipient, so this transfer fails.
     String refused = bridge.a.file().inbox().toHex();
     var back = reserve.send(chains.a.id, refused, tokens(4), ZERO, refundTo, ZERO);
     chains.b.send(HOLDER, reserve, tokens(4).add(fee), back);
@@ -258,7 +261,8 @@ final class RouteLinkingTest {
     bridge.run("claim " + failed).succeeds();
     bridge.deliver(bridge.a.lastMessageId(bridge.b));
     assertEquals(ZERO, chains.b.client.balance(refundTo));
-    // A route that is closed for its replacement needs the top-up too.
+    // Even a route that is closed, as before its replacement, must be topped up with the native
+    // tokens that it lacks for the refund.
     chains.a.send(lock, lock.setOpen(chains.b.id, false));
 
     Result status = bridge.read("route status").fails("broken", "lacks 3 native tokens");

@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Tests a route's statuses while real nodes change their listing, restart or are rolled back. */
+/**
+ * Tests the statuses that real nodes report for a token route's transfers, while the nodes change
+ * their list of routes, restart or are rolled back.
+ */
 @Tag("system")
 @Tag("daily")
 final class RouteListingTest {
@@ -160,7 +163,10 @@ final class RouteListingTest {
         message -> message.has("transfer") && statusOf(message).equals(status));
   }
 
-  /** Waits until a node gives up on an unpaid transfer's status, and fails if it is delivered. */
+  /**
+   * Waits until a node reports an unpaid transfer's status as "unknown", with the given reason.
+   * Fails if the node reports the transfer as delivered.
+   */
   private static JsonNode assertUnknown(ValidatorNode node, String id, String why) {
     JsonNode message =
         await(

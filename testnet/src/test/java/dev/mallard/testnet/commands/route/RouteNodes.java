@@ -151,7 +151,10 @@ final class RouteNodes implements AutoCloseable {
     return seen.getFirst();
   }
 
-  /** Returns the first response with a status, and fails if a status that is untrue precedes it. */
+  /**
+   * Waits until a node reports the given status for a message, and returns that response. Fails if
+   * the node reports one of the {@code untrue} statuses first.
+   */
   static JsonNode awaitStatus(ValidatorNode node, String id, String status, String... untrue) {
     JsonNode message =
         await(

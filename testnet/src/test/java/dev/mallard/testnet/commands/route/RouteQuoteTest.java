@@ -571,12 +571,15 @@ final class RouteQuoteTest {
     }
   }
 
-  /** A new guide has cached nothing. */
+  /** Opens a new {@link ChainGuide}, so that a quote uses no cached chain state. */
   private ChainGuide guide() throws IOException {
     return ChainGuide.open(List.of(listed.file(A), listed.file(B), listed.file(C)));
   }
 
-  /** Without nodes, a message that another test has sent becomes overdue. */
+  /**
+   * Returns the codes of a quote's warnings, except the warning of overdue messages. No node
+   * delivers here, so another test's message can cause that warning.
+   */
   private static List<String> codes(Quote quote) {
     return quote.warnings().stream()
         .map(Finding::code)

@@ -121,7 +121,7 @@ final class RouteReplaceTest {
       asIssuer(bridge, replace).isUnfinished();
       asIssuer(bridge, replace + " --abandon " + lost).succeeds();
 
-      // A holder's file still lists the predecessor.
+      // A holder's chain file still lists the route that was replaced.
       var both = bridge.b.file().applications().withRoute(mint.contract().address());
       new ListingFile(bridge.b.path).write(both);
       bridge.read("route status --json").succeeds().hasItem("/routes", "/symbol='RT'", "/ok=true");

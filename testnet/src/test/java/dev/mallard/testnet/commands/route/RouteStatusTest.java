@@ -238,7 +238,10 @@ final class RouteStatusTest {
     assertTrue(hasHoldEnded(route, lock, id));
   }
 
-  /** Returns the field that a node's details would have if its index still showed the delay. */
+  /**
+   * Returns the field {@code hasHoldEnded} of a transfer's details, as a node would report it if
+   * its message index still showed the payout as delayed.
+   */
   private static boolean hasHoldEnded(Route route, TestRoute holder, String id) throws IOException {
     MessageId message = MessageId.parse(id).orElseThrow();
     BridgeAddress sender = BridgeAddress.fromHex(route.lock().chain().wallet().address());
@@ -258,7 +261,10 @@ final class RouteStatusTest {
     }
   }
 
-  /** Returns whether a pause holds a transfer's tokens, and whether the verifier does. */
+  /**
+   * Returns two flags from a node's details of a transfer: whether its payout waits for a pause to
+   * end, and whether it waits for the confirmation of the route's verifier.
+   */
   private static List<Boolean> holdOf(ValidatorNode node, String id) throws IOException {
     await(node, id, "found on its source", seen -> seen.has("sourceTransaction"));
     JsonNode details = node.get("/v1/messages/" + id + "/details");
@@ -356,7 +362,10 @@ final class RouteStatusTest {
     assertTrue(message.path("waitsOn").asString().contains("`mallard claim " + id + "`"));
   }
 
-  /** Waits until both nodes show a claim's result, and returns the source's response. */
+  /**
+   * Waits until both nodes report the given status and claim state for a transfer, and returns the
+   * response of the source's node.
+   */
   private static JsonNode awaitClaim(String id, String status, String claim) {
     List<JsonNode> messages =
         nodes.both().stream()

@@ -293,7 +293,7 @@ final class RouteTransferTest {
           List.of(0, 1), routes.valueStream().map(one -> one.at("/at/0/closed").size()).toList());
     }
 
-    // An open route that pays another token is no successor.
+    // An open route does not count as the closed route's successor if it pays out another token.
     setOpen(nextLock, B, false);
     listed.nativeRoute(A, B, false);
     output(send).prints("token routes: give --route");
@@ -308,7 +308,7 @@ final class RouteTransferTest {
     seller.open(payer);
     payer.open(seller);
     seller.send(seller.wrapper().setCaps(seller.remote(), ETHER, ETHER));
-    // The refund of a purchase that is sure to fail takes 0.8 of the day's cap.
+    // This purchase of gas is sure to fail. Its refund uses 80 % of the gas pool's daily cap.
     BigInteger amount = TEN.pow(17).shiftLeft(2);
     var doomed =
         seller
@@ -390,10 +390,12 @@ final class RouteTransferTest {
       Result result = cli.run(line + " --buy-gas").fails();
 
       assertContains(result.out(), cli.url(cli.chains().getFirst()).getAuthority());
-      // A route's transfer needs all other checks of the destination.
+      // Without --buy-gas the transfer succeeds, so the proxy fails none of the other checks that a
+      // route's transfer makes on the destination.
       cli.run(line).succeeds();
 
-      // A dapp would take a quote without an offer to mean that the recipient has gas.
+      // If the quote succeeded but offered no gas for sale, a dapp would conclude that the
+      // recipient already has gas.
       TransferRequest request =
           TransferRequest.of(new RsmId(A), new RsmId(B), token.address(), TEN.pow(6))
               .withRoute(Optional.of(lock.contract().address()))
@@ -478,7 +480,10 @@ final class RouteTransferTest {
     return pool.client().logs(pool.address(), GasPool.GASBOUGHT_EVENT, 0).size();
   }
 
-  /** An interrupter rewrites the chain files in its folder, which the nodes must not share. */
+  /**
+   * Returns a {@code transfer} command with copies of the chain files. An {@code Interrupter}
+   * rewrites the files that its commands use, so the running nodes must not share them.
+   */
   private String copiedFiles() throws IOException {
     return "transfer --chain "
         + Files.copy(network.file(A), folder.resolve("a.toml"))

@@ -26,7 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests {@code mallard token arrival-gas} with a figure, as for an RPC that shows no coming fork.
+ * Tests {@code mallard token arrival-gas} with an explicit amount of gas, as an administrator gives
+ * it when the RPC does not announce a coming hard fork.
  */
 @Tag("system")
 final class ArrivalGasCommandTest {

@@ -126,7 +126,10 @@ final class BridgePayoutQuoteTest {
     return new DeployedChain(file, ChainClient.connect(file));
   }
 
-  /** Returns the warnings' codes, with "!" if fatal. Without nodes, the deposit becomes overdue. */
+  /**
+   * Returns the codes of a quote's warnings, each followed by "!" if it is fatal. Omits the warning
+   * of overdue messages, which arises only because no node runs here.
+   */
   private static List<String> codes(TransferRequest request) throws IOException {
     List<ChainFile> files =
         List.of(ChainFile.read(network.file(A)), ChainFile.read(network.file(B)));

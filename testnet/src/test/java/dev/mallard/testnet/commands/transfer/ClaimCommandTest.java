@@ -101,7 +101,10 @@ final class ClaimCommandTest extends HolderTestBase {
     v2.run("claim").succeeds("no open claim");
   }
 
-  /** Anyone can make such a transfer, and name the payer as its refund address. */
+  /**
+   * Any account can send a transfer whose refund burns gas, and name the account that runs {@code
+   * claim} as its refund address.
+   */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void paysForACostlyRefundOnlyIfItsTransferIsNamed(boolean isCancelled) throws Exception {

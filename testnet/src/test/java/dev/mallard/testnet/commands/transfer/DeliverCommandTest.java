@@ -219,7 +219,10 @@ final class DeliverCommandTest extends HolderTestBase {
     assertEquals(BigInteger.ZERO, chains.a.nonce(HOLDER));
   }
 
-  /** Each chain has the other's second set, but chain A has no confirmation of its own. */
+  /**
+   * Each chain has received the other's second validator set, but chain A has not received the
+   * confirmation that chain B knows A's second set.
+   */
   @Test
   void depositsAreRefusedOnceTheLastConfirmedOwnSetHasExpired() throws Exception {
     v2.deliver(v2.transfer("--amount 1")).succeeds();

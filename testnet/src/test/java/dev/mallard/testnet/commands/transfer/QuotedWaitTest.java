@@ -107,17 +107,19 @@ final class QuotedWaitTest extends HolderTestBase {
     limit(v2, PER_SECOND);
     assertWait(sendAsQuoted(v2, 21), 5, 34);
     chains.b.advanceTime(Duration.ofMinutes(30));
-    // The capacity is free, and shortens the wait of a second large payout without being used.
+    // The rate limit's capacity is unused again. It shortens the wait of a second large payout, but
+    // that payout does not consume it.
     assertWait(sendAsQuoted(v2, 10), 7, 50);
     assertEquals(0, quotedSeconds(v2, 1));
     v2.deliver(v2.transfer("--amount 1")).succeeds();
     assertEquals(tokens(1), wrappedBalance(v2));
 
     sendAsQuoted(v2, 3).succeeds("earlier transfers have exhausted it", " minutes.", "Send less");
-    // One more token would wait over an hour in the first bucket, so it joins the queue.
+    // One more token would wait over an hour in the rate limit's bucket for small payouts, so it
+    // joins the queue of large payouts.
     Result queued = sendAsQuoted(v2, 1);
     assertWait(queued, 8, 24);
-    // The first bucket has held four tokens, and drains one in 1,000 s.
+    // The bucket for small payouts was filled with four tokens, and drains one in 1,000 s.
     int minutes = Integer.parseInt(queued.find("Send it in ([0-9]+) minutes"));
     assertTrue(minutes > 60 && minutes <= 67, minutes + " minutes");
   }

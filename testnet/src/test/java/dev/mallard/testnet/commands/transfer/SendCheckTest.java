@@ -280,7 +280,10 @@ final class SendCheckTest extends HolderTestBase {
     chains.a.setBalance(v2.a.bridge().getContractAddress(), wei);
   }
 
-  /** Leaves the state of a forged deposit whose stream has been repaired. */
+  /**
+   * Mints wrapped tokens that no escrow backs. A forged deposit leaves this state after its stream
+   * has been repaired.
+   */
   private void mintUnbacked(BigInteger amount) throws Exception {
     String bridge = v2.b.bridge().getContractAddress();
     BridgedToken token = chains.b.client.load(BridgedToken::load, wrapped().toHex());

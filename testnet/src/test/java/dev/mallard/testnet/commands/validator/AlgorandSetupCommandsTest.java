@@ -55,7 +55,8 @@ final class AlgorandSetupCommandsTest {
   @BeforeEach
   void writeFiles() throws IOException {
     algorand(4160, RPC).write(folder.resolve("a"));
-    // This chain's id equals that of its Inbox, as a chain without contracts has it.
+    // This chain's id equals its Inbox's application id. Such equal values otherwise mark a chain
+    // without contracts.
     algorand(1003, TokenUrl.with(RPC, TOKEN)).write(folder.resolve("b"));
     new ChainFile(
             new RsmId(1),

@@ -205,7 +205,10 @@ final class AlgorandValidatorCommandsTest {
     return bridge.registry().endEpoch(bridge.user(), 10);
   }
 
-  /** Asserts that status and the application agree on why the epoch cannot end. */
+  /**
+   * Asserts that {@code validator status} and the StakeRegistry application give matching reasons
+   * why the epoch cannot end.
+   */
   private void assertObstacle(String shown, String refusal) {
     status().prints("It can't end now: " + shown);
     bridge.assertRefused(refusal, ending());
@@ -477,7 +480,8 @@ final class AlgorandValidatorCommandsTest {
 
     assertEquals(ALGO + due, bridge.balance(payee));
     assertEquals("0", json("fees", "evm").requiredAt("/accounts/0/due").asString());
-    // The fees for deliveries outlast the validator's membership.
+    // A validator can still collect the fees for its deliveries after it has left the validator
+    // set.
     long later = earn(remote, earner) * 15 / 16;
     remote.deliver(remote.system(remote.newTable(2, 1)));
     mallard(

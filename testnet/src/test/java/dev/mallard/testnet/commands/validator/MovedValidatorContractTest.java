@@ -37,9 +37,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.web3j.utils.Numeric;
 
 /**
- * Tests a QBFT chain that has moved to a second validator contract. Besu's {@code admin_nodeInfo}
- * still names the first. {@code deploy} refuses a source's discrepancy, and {@code audit} warns of
- * it.
+ * Tests a QBFT chain that has moved to a second validator contract, while Besu's {@code
+ * admin_nodeInfo} still names the first. If the contract that supplies the stake disagrees with the
+ * chain's real validators, {@code deploy} refuses it and {@code audit} warns.
  */
 @Tag("EPOCH-10")
 final class MovedValidatorContractTest {

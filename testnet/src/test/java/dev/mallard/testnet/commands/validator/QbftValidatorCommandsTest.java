@@ -133,11 +133,13 @@ final class QbftValidatorCommandsTest {
     String runtime = "0x" + creation.substring(creation.indexOf("fe60806040") + 2);
     Path recorded = Path.of("../contracts-abi/src/test/recorded/goquorum-headers.json");
     JsonArray blocks = new JsonObject(Files.readString(recorded)).getJsonArray("blocks");
-    // Presents a header adapter, and headers that list the administrator but not the validator.
+    // This rule makes the stake adapter look like QbftHeaderStake, and serves block headers that
+    // list the administrator but not the validator.
     DialectProxy.Rule qbft =
         call -> {
           if (call.is("eth_getBlockByNumber")) {
-            // The recording starts at block 171, and its first four blocks have the same list.
+            // The recorded GoQuorum blocks start at block 171, and the first four list the same
+            // validators.
             String tag = call.params().getString(0);
             int number = tag.startsWith("0x") ? Integer.decode(tag) : 174;
             return number < 171

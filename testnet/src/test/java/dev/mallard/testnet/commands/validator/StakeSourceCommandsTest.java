@@ -365,7 +365,8 @@ final class StakeSourceCommandsTest {
       BridgeAddress key = chain.validator.address();
       Registration registration =
           new Registration(chain.file().registry(), Wallet.open(client, 0), key);
-      // Until the list is recorded, the adapter and the registry agree on the validator's stake.
+      // Until the adapter records the changed validator list, it agrees with the StakeRegistry on
+      // the validator's stake.
       assertEquals(List.of(), stepsToJoin(registration));
       proxy.setRules(List.of(qbft));
       assertEquals(
@@ -413,7 +414,10 @@ final class StakeSourceCommandsTest {
     }
   }
 
-  /** Returns a rule that presents the stub as the header adapter, and serves GoQuorum's blocks. */
+  /**
+   * Returns a rule that makes the stub look like the stake adapter {@code QbftHeaderStake}, and
+   * serves recorded GoQuorum blocks.
+   */
   private DialectProxy.Rule asHeaderAdapter(StubContract module) throws IOException {
     module.answer("registry", Numeric.toBigInt(chain.file().registry().toHex()));
     String creation = QbftHeaderStake.BINARY;
@@ -421,7 +425,8 @@ final class StakeSourceCommandsTest {
     JsonArray blocks = recordedBlocks();
     return call -> {
       if (call.is("eth_getBlockByNumber")) {
-        // The recording starts at block 171, and its first four blocks have the same list.
+        // The recorded GoQuorum blocks start at block 171, and the first four list the same
+        // validators.
         String tag = call.params().getString(0);
         int number = tag.startsWith("0x") ? Integer.decode(tag) : 174;
         return number < 171

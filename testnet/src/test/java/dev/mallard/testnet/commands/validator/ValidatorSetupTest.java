@@ -85,7 +85,7 @@ final class ValidatorSetupTest {
             "--fund=0",
             "give a higher --fund");
     errors.forEach((option, error) -> mallard(home.setup(option)).fails(error));
-    // The balance covers either payment, but not both.
+    // The balance covers either the bond or the funding of the node's account, but not both.
     BigInteger most =
         alpha.client.balance(alpha.admin().address()).divide(TOKEN).subtract(BigInteger.TEN);
     mallard(home.setup("--bond=" + most, "--fund=" + most)).fails("needs");

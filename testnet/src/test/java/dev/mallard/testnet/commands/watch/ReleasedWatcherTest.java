@@ -30,7 +30,10 @@ import tools.jackson.databind.json.JsonMapper;
  * from the folder.
  */
 final class ReleasedWatcherTest {
-  /** The files whose values must survive. Alerts change, and are checked through the webhook. */
+  /**
+   * The released watcher's files whose values the current watcher must preserve. Stored alerts are
+   * left out because they change, and are checked through the webhook instead.
+   */
   private final Map<Path, JsonNode> stored = new HashMap<>();
 
   @TempDir private Path temp;
@@ -59,7 +62,8 @@ final class ReleasedWatcherTest {
         assertEquals(queued.requiredAt("/alert/detail"), posted.get(id).path("detail"));
         assertEquals(queued.required("time"), posted.get(id).path("time"));
       }
-      // By then, the forged stream has rewritten its files and replaced its stored alerts.
+      // Once this alert appears, the watcher has rewritten the forged stream's files and replaced
+      // the stream's stored alerts.
       WatcherSample.await(
           watcher,
           () ->

@@ -14,7 +14,10 @@ import java.util.SplittableRandom;
 import org.web3j.abi.EventEncoder;
 import org.web3j.crypto.Hash;
 
-/** An EVM endpoint that serves a finished chain as it was after an earlier step, with a fault. */
+/**
+ * A fake EVM endpoint that replays a recorded chain as it was after an earlier step of the test,
+ * and can add a fault to its responses.
+ */
 final class ReplayedRpc {
   private static final String STREAM = Hash.sha3String("stream(uint64)").substring(0, 10);
 
@@ -28,7 +31,7 @@ final class ReplayedRpc {
     FORKED_LOGS,
     ONE_FALSE_STATE,
     ONE_STALE_STATE,
-    /** Only a minority may have this fault or the next. */
+    /** Only a minority of a chain's endpoints may have this fault or {@code STALE_STATE}. */
     FALSE_STATE,
     STALE_STATE
   }

@@ -70,7 +70,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.web3j.utils.Numeric;
 
-/** How the pauses of one key share its nonces and its funds, and when a route's pause may end. */
+/**
+ * Tests how several pauses that one key sends share that key's nonces and funds, and when a token
+ * route's pause may end.
+ */
 @Tag("system")
 @Tag("daily")
 final class RoutePauseTest {
@@ -138,7 +141,10 @@ final class RoutePauseTest {
     });
   }
 
-  /** The network mines no block while its lock is held. */
+  /**
+   * Runs the work while transactions stay in the pool, and then mines a block. It holds the lock on
+   * {@code net}, which stops the network's own mining.
+   */
   private void withoutMining(Callable<?> work) throws Exception {
     synchronized (net) {
       chain.node().order("evm_setAutomine", false);
@@ -151,7 +157,10 @@ final class RoutePauseTest {
     }
   }
 
-  /** Returns the recipient of each pooled transaction by its nonce, also behind a gap. */
+  /**
+   * Returns the recipient of each transaction in the pool by its nonce, including transactions that
+   * are queued behind a missing nonce.
+   */
   private static Map<Long, String> pool() throws IOException {
     String request = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"txpool_content\",\"params\":[]}";
     byte[] response =
@@ -384,7 +393,10 @@ final class RoutePauseTest {
     }
   }
 
-  /** A route from a lock on the first chain to its own token on the second. */
+  /**
+   * A token route's two contracts: one locks tokens on the first chain, and the other mints the
+   * route's own token on the second.
+   */
   private record Link(TestRoute lock, TestRoute mint) {
     String send() throws Exception {
       return A + "-" + B + "-" + lock.transfer(mint, TestRoute.HOLDER, COIN);
@@ -399,7 +411,10 @@ final class RoutePauseTest {
     }
   }
 
-  /** Links the routes with their payouts paused, and returns the options that name their files. */
+  /**
+   * Connects each route's two contracts and pauses its payouts. Returns the {@code --chain} options
+   * for chain files that list these routes.
+   */
   private List<String> open(Link... links) throws IOException {
     List<TestRoute> listed = new ArrayList<>();
     for (Link link : links) {
@@ -430,7 +445,11 @@ final class RoutePauseTest {
     return chain.nonce(ACCOUNT).subtract(before).longValueExact();
   }
 
-  /** Holds the mining lock, because each empty block lowers the base fee. */
+  /**
+   * Asserts that a route's pause is refused if the key would have too few funds left to pause the
+   * TokenBridge. It stops the network's mining meanwhile, because each empty block would lower the
+   * base fee.
+   */
   private void assertKeepsReserve() throws IOException {
     synchronized (net) {
       setFundsFor(200_000);

@@ -64,7 +64,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.web3j.utils.Numeric;
 import tools.jackson.databind.JsonNode;
 
-/** The watcher as a route's verifier and guardian, with real contracts and forged certificates. */
+/**
+ * Tests the watcher in two roles of a token route: as its verifier, which confirms large payouts,
+ * and as its guardian, which pauses it. Uses real contracts and forged certificates.
+ */
 @Tag("system")
 @Tag("daily")
 final class RouteWatchTest {
@@ -259,7 +262,7 @@ final class RouteWatchTest {
           if (!call.is("eth_getLogs") || !call.params().encode().contains(mint.address().toHex())) {
             return null;
           }
-          // The forged payout's log names the genuine entry.
+          // Alter the forged payout's log, so that it has the index of the genuine entry.
           String logs = call.forward().encode();
           return new JsonObject(
               logs.replace(word(genuine.add(ONE)) + "\"]", word(genuine) + "\"]"));
@@ -407,7 +410,10 @@ final class RouteWatchTest {
         watcher.metrics().contains("{route=\"" + mint.address().toHex() + "\",stream=\"" + A));
   }
 
-  /** Changes a chain's listing, and returns the alerts after the next audit. */
+  /**
+   * Changes the routes that a chain's file lists, and returns the watcher's alerts after its next
+   * audit.
+   */
   private Map<String, String> relist(long chain, ListedApplications listing) throws IOException {
     new ListingFile(pathOf(chain)).write(listing);
     pollAfter(Duration.ofSeconds(1));
@@ -436,7 +442,8 @@ final class RouteWatchTest {
     watcher = new SteppedWatcher(folder, chains, sides, List.of(known), now);
     assertNull(pollAfter(Duration.ofSeconds(1)).get("mismatch"));
 
-    // Without its peer, a contract's forged payments are unknown, and with them its shortfall.
+    // While the route's contract on the other chain is not listed, the watcher cannot tell which
+    // payouts were forged. It therefore cannot compute the shortfall either.
     net.rpc(A).order("anvil_setBalance", contract, "0x" + COIN.toString(16));
     assertNull(relist(B, ListedApplications.NONE).get("mismatch"));
     assertNull(relist(A, ListedApplications.NONE).get("mismatch"));

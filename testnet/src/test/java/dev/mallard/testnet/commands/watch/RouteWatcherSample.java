@@ -19,8 +19,9 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Writes the folder of a real watcher of three chains, which is a token route's verifier. It has
- * proven a forgery while its webhook was failing, and has proven it again after a dismissal.
+ * Writes a sample data folder by running a real watcher of three chains, which also confirms a
+ * token route's large payouts as its verifier. The watcher has proven a forgery while its webhook
+ * was failing, and has proven it again after an operator dismissed the first proof.
  */
 final class RouteWatcherSample {
   private static final long A = 31_451;

@@ -239,7 +239,8 @@ final class ThreeChainsTest {
       throws Exception {
     Files.copy(a.path, folder.resolve("31451.toml"));
     Files.copy(b.path, folder.resolve("31452.toml"));
-    // The key guards only B, and no token has a shortfall, so each option raises an alert.
+    // The key is the guardian only of chain B, and no token has a shortfall. Thus --at=31453 and
+    // --acknowledge-shortfall are both wrong, and each raises an alert.
     try (WatcherProcess watcher =
         WatcherSample.start(
             folder,

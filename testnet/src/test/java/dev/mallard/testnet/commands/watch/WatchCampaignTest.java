@@ -42,8 +42,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Replays honest traffic on real contracts to watchers whose RPCs fail at random. None may want a
- * pause. As a control, each must then prove the forgery with which the recording ends.
+ * Replays honest traffic on real contracts to watchers whose RPCs fail at random. No watcher may
+ * decide to pause the bridge. As a control, each watcher must then prove the forgery with which the
+ * recording ends.
  */
 @Tag("system")
 @Tag("daily")
@@ -52,7 +53,10 @@ final class WatchCampaignTest {
   private static final int SEEDS = Math.toIntExact(Seeds.range(1, 500).count());
   private static final int STEPS = 8;
 
-  /** Runs spend most of their time in the clients' back-off. */
+  /**
+   * The number of concurrent runs. It can be high, because a run mostly sleeps in its RPC clients'
+   * back-off.
+   */
   private static final int PARALLEL = 25;
 
   private final Vertx vertx = Vertx.vertx();
@@ -99,7 +103,8 @@ final class WatchCampaignTest {
     }
     endStep(bridge);
     for (int step = 1; step <= STEPS; step++) {
-      // Every other delivery leaves an entry in flight, so that its check needs logs.
+      // Every second delivery leaves the newest entry undelivered. The Inbox is then behind the
+      // Outbox, so the watcher needs the source's logs to check it.
       int last = bridge.sent(bridge.a).size() - step % 2;
       if (last > delivered) {
         bridge.deliver(bridge.a, bridge.sent(bridge.a).subList(delivered, last));
@@ -130,7 +135,8 @@ final class WatchCampaignTest {
     for (int seed = nextSeed.getAndIncrement();
         seed < FIRST + SEEDS;
         seed = nextSeed.getAndIncrement()) {
-      // One endpoint, either of two, or two of three.
+      // The watcher has one endpoint for each chain, or two with a quorum of one, or three with a
+      // quorum of two.
       int count = List.of(1, 1, 2, 3).get(seed % 4);
       try (Chains chains = new Chains(Access.COMMAND)) {
         run(

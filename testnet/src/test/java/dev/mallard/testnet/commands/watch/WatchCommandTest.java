@@ -63,8 +63,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.web3j.abi.datatypes.Utf8String;
 
 /**
- * Watches real contracts, with each kind of forgery that docs/reference/SECURITY.md names. Chain A
- * forges.
+ * Tests the watcher on real contracts, with each kind of forgery that docs/reference/SECURITY.md
+ * names. Chain A's validator signs the forgeries.
  */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -178,7 +178,10 @@ final class WatchCommandTest {
     };
   }
 
-  /** Returns the other chain's validators as the set of epoch 2. */
+  /**
+   * Returns chain B's validators encoded as a validator set of epoch 2, for use as a forged set of
+   * chain A.
+   */
   private byte[] foreignSet() throws Exception {
     return ByteBuffer.wrap(b.registry().tableUpdate(BigInteger.ONE).send()).putLong(1, 2).array();
   }
@@ -347,7 +350,10 @@ final class WatchCommandTest {
     assertAlert("expiry", "expires at");
   }
 
-  /** A plus stands for a working endpoint, and a minus for one of the wrong chain. */
+  /**
+   * The first two arguments list the RPC endpoints of chains A and B. A plus is a working endpoint,
+   * and a minus is an endpoint that serves the wrong chain.
+   */
   @ParameterizedTest
   @CsvSource({"-++, +-+, 2, true", "+, --+, 1, true", "+-, ++, 2, false"})
   void anyQuorumOfWorkingEndpointsIsAudited(String ofA, String ofB, int quorum, boolean isReported)

@@ -35,7 +35,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** Tests on real contracts how long a watcher's proof stands. Chain A delivers an entry early. */
+/**
+ * Tests on real contracts how long a watcher's proof of a forgery stays in force. In each test,
+ * chain B accepts an entry before chain A has sent it, and chain A then sends that same entry.
+ */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class WatchEvidenceTest {
@@ -77,7 +80,10 @@ final class WatchEvidenceTest {
     watcher.close();
   }
 
-  /** Polls twice, so that the clock margin passes. */
+  /**
+   * Lets the watcher poll twice, five minutes apart, and returns its alerts. In that time the
+   * watcher's margin for differences between the chains' clocks passes.
+   */
   private Map<String, String> poll() throws IOException {
     for (int polls = 0; polls < 2; polls++) {
       advance(Duration.ofMinutes(5));

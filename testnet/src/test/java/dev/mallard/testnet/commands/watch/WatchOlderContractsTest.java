@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Watches the contracts of the first release. Chain A forges. */
+/**
+ * Tests the watcher on the contracts of the first release. Chain A's validator signs the forgeries.
+ */
 @Tag("system")
 final class WatchOlderContractsTest {
   @AutoClose private final Chains chains = new Chains(Access.COMMAND);

@@ -15,8 +15,8 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /**
- * Writes the folder of a real watcher that has seen a changed limit, proven a forgery and paused
- * its payout, while its webhook was failing.
+ * Writes a sample data folder by running a real watcher. While its webhook was failing, the watcher
+ * has seen a rate limit change, proven a forgery and paused the forged payout.
  */
 final class WatcherSample {
   private WatcherSample() {}

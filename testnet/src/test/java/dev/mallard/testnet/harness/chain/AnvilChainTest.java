@@ -14,7 +14,7 @@ final class AnvilChainTest {
   void oldStatesGoToTheNetworksFolder(@TempDir Path temp) throws IOException {
     try (DevChain chain = DevChain.start(temp, 71, 1, 1)) {
 
-      // Anvil keeps 500 states in memory.
+      // Anvil keeps the states of 500 blocks in memory, and writes older states to disk.
       for (int blocks = 0; blocks < 550; blocks += 50) {
         chain.mine(50);
       }

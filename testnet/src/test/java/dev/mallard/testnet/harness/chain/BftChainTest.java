@@ -84,7 +84,10 @@ public final class BftChainTest {
     }
   }
 
-  /** Returns the replaced nonce. If a block includes the original first, it tries the next one. */
+  /**
+   * Sends a transaction, replaces it with a higher fee, and returns its nonce. If a block includes
+   * the original first, tries again with the next nonce.
+   */
   private static long replaceATransaction(ChainClient client, Credentials sender)
       throws IOException {
     for (long nonce = 0; nonce < ATTEMPTS_MAX; nonce++) {

@@ -149,7 +149,10 @@ final class StakingModuleTest {
         });
   }
 
-  /** Checks what commands read from the module. The given key's operator has 5 of 7 votes. */
+  /**
+   * Checks what commands read from the staking module. The chain validator that owns the given
+   * bridge key has 5 of the 7 units of voting power.
+   */
   private static void assertSourceIsRead(DeployedChain deployment, String key) throws IOException {
     Source source = Sources.detect(deployment.chain()).source().orElseThrow();
     assertEquals(new CosmosSource(deployment.chain()), source);

@@ -41,7 +41,10 @@ public final class ListedContracts implements AutoCloseable {
       Wallet.open(client, 0).send(wrapper, ZERO, call);
     }
 
-    /** Links the pool, funds it with 10 native tokens, and sells at twice the amount for a day. */
+    /**
+     * Connects this gas pool to the other chain's pool, and funds it with 10 native tokens. For one
+     * day, it sells the other chain's native token at a price of two of this chain's.
+     */
     public void open(Pool other) throws IOException {
       send(wrapper.link(remote, other.address()));
       send(wrapper.setCaps(remote, ETHER, ETHER.multiply(TEN)));
@@ -65,7 +68,8 @@ public final class ListedContracts implements AutoCloseable {
   }
 
   /**
-   * Links a lock of the native token with a new token of six decimals, and returns the lock first.
+   * Deploys and connects a route that locks the native token on {@code from}, and mints a new token
+   * with six decimals on {@code to}. Returns the two contracts in that order.
    */
   public List<TestRoute> nativeRoute(long from, long to, boolean isOf050) throws IOException {
     List<TestRoute> ends = new ArrayList<>();
@@ -89,7 +93,9 @@ public final class ListedContracts implements AutoCloseable {
     return route;
   }
 
-  /** Links two routes in both directions, with limits that no test reaches. */
+  /**
+   * Connects two of a route's contracts in both directions, with rate limits that no test reaches.
+   */
   public static void link(TestRoute one, TestRoute other) throws IOException {
     one.link(other, LARGE, ONE);
     other.link(one, LARGE, ONE);

@@ -93,7 +93,10 @@ public record TestRoute(WritableChain chain, RouteContract contract) implements 
     return new TestRoute(chain, new RouteContract(chain, address));
   }
 
-  /** Links this contract with another, and opens the link. The limit is in this chain's unit. */
+  /**
+   * Connects this contract to the route's contract on another chain, and opens it for transfers.
+   * The rate limit is in base units of this chain's token.
+   */
   public void link(TestRoute other, BigInteger capacity, BigInteger perSecond) throws IOException {
     linkClosed(other, capacity, perSecond);
     if (!contract.isOf050()) {
@@ -188,7 +191,10 @@ public record TestRoute(WritableChain chain, RouteContract contract) implements 
         Bytes.fromHexString(recipient));
   }
 
-  /** Leaves the state of a forged payout of a token that the route has created. */
+  /**
+   * Mints the route's own token without a matching transfer, which leaves the same state as a
+   * forged payout.
+   */
   public void mintUnbacked(BridgeAddress to, BigInteger amount) throws IOException {
     var mint =
         new Function(

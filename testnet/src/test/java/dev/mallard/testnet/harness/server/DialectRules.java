@@ -59,7 +59,10 @@ public final class DialectRules {
     };
   }
 
-  /** Returns a rule that adds gas to each estimate, for each byte of a call and of its envelope. */
+  /**
+   * Returns a rule that raises each gas estimate by {@code gasPerByte} for each byte of the
+   * transaction: its call data, and a fixed size for its other fields.
+   */
   public static Rule chargesDataAsGas(long gasPerByte) {
     return call -> {
       JsonObject response = call.is("eth_estimateGas") ? call.forward() : null;

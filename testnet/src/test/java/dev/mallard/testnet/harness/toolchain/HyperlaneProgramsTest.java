@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** These tests do not install Hyperlane. */
+/**
+ * Tests the pinned version and the prerequisites of Hyperlane's programs, without installing them.
+ */
 final class HyperlaneProgramsTest {
   private final Path sources = Checkout.find(HyperlanePrograms.SOURCES).orElseThrow();
 

@@ -17,7 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests that the wrappers do not hide an Inbox that executes entries later. */
+/**
+ * Tests that the simulator's forwarding wrappers pass on the calls for an Inbox that, as on
+ * Algorand, executes entries later than it accepts them.
+ */
 final class ForwardingTest {
   private final List<String> calls = new ArrayList<>();
 

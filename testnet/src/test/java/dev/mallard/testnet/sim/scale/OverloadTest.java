@@ -96,10 +96,11 @@ final class OverloadTest {
   }
 
   /**
-   * Offers 2/3 of the capacity, all of it and twice as much. The last backlog outlasts the
-   * measurement.
+   * Asserts that goodput does not collapse under overload. It offers 2/3 of the capacity, the full
+   * capacity, and twice the capacity. The backlog of the last run lasts beyond the measurement.
    *
-   * @param capacity about the bytes a second that remain beside the control traffic
+   * @param capacity the approximate bytes per second that the links have left beside the control
+   *     traffic
    */
   private static void assertNoCollapse(int replicas, int capacity) {
     int gapMillis = 1_000 * TRANSFER_BYTES / capacity;
@@ -129,7 +130,10 @@ final class OverloadTest {
     assertNoCollapse(19, 50_000);
   }
 
-  /** Silent receivers alone cause about 1.5 crossings for each bundle. */
+  /**
+   * The resends to silent receivers alone cause each bundle to be sent to the other chain about 1.5
+   * times.
+   */
   @Test
   @Tag("FLOW-3")
   void aBacklogDrainsWithCollectorsWhileAThirdOfTheReplicasIsSilent() {

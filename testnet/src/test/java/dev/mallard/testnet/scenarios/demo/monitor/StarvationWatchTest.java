@@ -14,7 +14,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the watch on folders that are laid out as those of {@code /proc}. */
+/**
+ * Tests {@link StarvationWatch}, which detects nodes that lack CPU time, on folders that imitate
+ * those of {@code /proc}.
+ */
 final class StarvationWatchTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
 
