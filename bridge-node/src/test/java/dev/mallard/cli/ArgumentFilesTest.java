@@ -21,7 +21,10 @@ import picocli.CommandLine.ParameterException;
 final class ArgumentFilesTest {
   @TempDir private Path folder;
 
-  /** Returns the values of {@code --rpc}, which takes any text. */
+  /**
+   * Parses the arguments of {@code mallard watch}, and returns the values of {@code --rpc}. The
+   * tests use that option because it accepts any text.
+   */
   private static List<String> parse(String... arguments) {
     String[] all = Stream.concat(Stream.of("watch"), Stream.of(arguments)).toArray(String[]::new);
     return Mallard.commandLineFor(all)

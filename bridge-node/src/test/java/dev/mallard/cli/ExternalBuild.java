@@ -84,7 +84,8 @@ final class ExternalBuild {
     Path pom = project.resolve("pom.xml");
     Files.writeString(pom, USER_POM.replace("ARTIFACT", artifact).replace("VERSION", VERSION));
     maven(pom, "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath");
-    // The links through which Maven found the user's jars are gone by now.
+    // Maven found the user's jars through symbolic links, which have since been deleted. So refer
+    // to the jars in the user's repository instead.
     return Files.readString(project.resolve("class-path"))
         .replace(links.toString(), USERS_REPOSITORY.toString());
   }
@@ -115,7 +116,8 @@ final class ExternalBuild {
 
   /** Runs a Maven goal or phase, and returns the output. */
   private String maven(Path pom, String goal) throws IOException, InterruptedException {
-    // Maven must not find the copies that it made in an earlier run.
+    // Delete the copies of Mallard's artifacts that Maven cached in an earlier run, so that it
+    // cannot use outdated ones.
     run("rm", "-rf", downloads.resolve("dev/mallard").toString());
     linkUsersRepository();
     try {
@@ -129,12 +131,15 @@ final class ExternalBuild {
           "-Dmaven.repo.local.tail=" + links,
           goal);
     } finally {
-      // JUnit would warn about each link when it deletes the temporary folder.
+      // Delete the symbolic links here. JUnit would otherwise warn about each of them when it
+      // deletes the temporary folder.
       run("rm", "-r", links.toString());
     }
   }
 
-  /** Makes links to everything in the user's repository but {@code dev.mallard}. */
+  /**
+   * Creates symbolic links to everything in the user's Maven repository except {@code dev.mallard}.
+   */
   private void linkUsersRepository() throws IOException {
     linkAllBut("dev", USERS_REPOSITORY, Files.createDirectory(links));
     Path dev = USERS_REPOSITORY.resolve("dev");

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests which configuration Logback's own start-up ends with. */
+/**
+ * Tests which log configuration is in effect after Logback has initialized itself: Mallard's
+ * default, or an operator's file.
+ */
 @Isolated
 final class LogConfiguratorTest {
   private final LoggerContext loggers = new LoggerContext();

@@ -151,7 +151,8 @@ final class MavenRepositoryIT {
     String output = build.java(classPath, write(program));
     assertContains(output, "algorand\n");
     assertContains(output, "size 0\n");
-    // The parent pom's exclusions and test libraries must hold for a project that lacks the parent.
+    // A user's project does not inherit from Mallard's parent pom. It must still get neither the
+    // dependencies that the parent excludes, nor the test libraries.
     Pattern unwanted = Pattern.compile("/(awssdk|protobuf-java|junit|logback)/");
     assertFalse(unwanted.matcher(classPath).find(), classPath);
   }

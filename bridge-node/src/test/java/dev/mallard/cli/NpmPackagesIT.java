@@ -22,7 +22,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 @Tag("daily")
 final class NpmPackagesIT {
-  /** The expected errors fail the compilation if the package's types are missing or are "any". */
+  /**
+   * A sample dapp in TypeScript. Its deliberate type errors check the package's types: if those are
+   * missing or are "any", the expected errors do not occur, and the compilation fails.
+   */
   private static final String DAPP =
       """
       import { connect, fromKey } from 'mallard-client';

@@ -226,7 +226,10 @@ final class TarballIT {
     return outputOf(builder);
   }
 
-  /** Fails if the last process used no AOT cache, or one whose class list is far out of date. */
+  /**
+   * Fails if the last process loaded too many classes from jars instead of the JVM's ahead-of-time
+   * (AOT) cache. It then used no cache, or the list of classes to cache is far out of date.
+   */
   private void assertFewClassesCameFromJars() {
     long count =
         text(folder.resolve("classes")).lines().filter(line -> line.endsWith(".jar")).count();
@@ -280,8 +283,9 @@ final class TarballIT {
   }
 
   /**
-   * Starts the launcher through relative links, with only two tools, which refuse all options. On
-   * macOS, sh is bash 3.2 in POSIX mode: {@code -Dmallard.bash=PROGRAM} selects such a bash.
+   * Starts the launcher through relative symbolic links. Besides Java, the PATH has only {@code
+   * dirname} and {@code readlink}, in versions that refuse all options. On macOS, sh is bash 3.2 in
+   * POSIX mode; to test with that, give its path with {@code -Dmallard.bash=PROGRAM}.
    */
   @Test
   void thePortableLauncherNeedsNoGnuTool(@TempDir Path tools) throws Exception {

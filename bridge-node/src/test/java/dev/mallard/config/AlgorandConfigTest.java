@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the keys of the chain family "algorand". */
+/** Tests the configuration keys of a node on an Algorand chain. */
 final class AlgorandConfigTest {
   private static final String TOKEN = "hunter2";
 

@@ -26,7 +26,8 @@ final class ExampleRangesTest {
       if (documented.find()) {
         String errors = ConfigFolder.errors(example.read(Map.of(), Map.of(key, "-1"))).toString();
         Matcher remedy = RANGE.matcher(errors);
-        // A key that does not apply to the example's chain is refused without a range.
+        // If a key does not apply to the example's kind of chain, its error states no range, so
+        // there is nothing to compare.
         if (remedy.find()) {
           stated.put(key, documented.group());
           enforced.put(key, remedy.group());

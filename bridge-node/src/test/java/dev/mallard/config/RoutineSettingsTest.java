@@ -20,7 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the keys of routine work. */
+/**
+ * Tests the configuration keys of routine work: the payout releases and price votes that a node
+ * sends by itself.
+ */
 final class RoutineSettingsTest {
   private ConfigFolder example;
 

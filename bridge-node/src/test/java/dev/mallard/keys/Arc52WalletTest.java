@@ -27,7 +27,10 @@ final class Arc52WalletTest {
     assertEquals(signature, key.sign(Bytes.of('T', 'X')).toUnprefixedHexString());
   }
 
-  /** Pera's source gives this address as the one that its iOS and Android apps derive. */
+  /**
+   * The expected address comes from the source code of the Pera wallet, which states that its iOS
+   * and Android apps derive it.
+   */
   @Test
   void derivesPerasAddress() {
     Ed25519Key key =

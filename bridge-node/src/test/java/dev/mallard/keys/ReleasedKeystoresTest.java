@@ -10,7 +10,10 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Opens the keystores that a release wrote through {@link KeystoreSample}. */
+/**
+ * Tests that the keystores that an earlier release wrote, by running {@link KeystoreSample}, still
+ * open.
+ */
 final class ReleasedKeystoresTest {
   @ParameterizedTest
   @ValueSource(strings = "5c1ed1e79")

@@ -226,7 +226,10 @@ class SourceStreamTest {
     }
   }
 
-  /** Loses all updates after the first, as a crash can. */
+  /**
+   * A message index that stores its first update and loses all later ones, as can happen in a
+   * crash.
+   */
   private static final class FirstUpdateOnly extends NoOpIndex {
     private MessageIndex target;
 

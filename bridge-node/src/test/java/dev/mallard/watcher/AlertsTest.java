@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** Tests the alerts' way to the webhook, and their store. */
+/** Tests how the watcher stores alerts, and sends them to the webhook. */
 final class AlertsTest extends WatchTestBase {
   private static final Alert FORGERY =
       Alert.general(AlertKind.FORGERY, "<!channel>\u001b[2J", "act");

@@ -12,7 +12,10 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the turns of two audits, of which the first is slow and the second has failed. */
+/**
+ * Tests how pairs of RPC endpoints are assigned to two parallel audits, of which the first is slow
+ * and the second has failed.
+ */
 final class AuditPairsTest extends WatchTestBase {
   private AuditPairs pairs;
   private AuditPairs.Pair slow;

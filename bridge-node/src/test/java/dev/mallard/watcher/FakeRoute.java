@@ -35,7 +35,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A route's link with chain 1, that chain's verdicts, and a key that has both of its roles. */
+/**
+ * A fake token route that pays out transfers from chain 1. It also acts as chain 1, which says
+ * whether each payout is genuine, and as the watcher's key, which confirms payouts and can be the
+ * route's guardian.
+ */
 final class FakeRoute implements RouteView, RouteView.Source, RouteSigner, ListedRoutes {
   private static final BridgeAddress KEY = BridgeAddress.fromHex("0x" + "11".repeat(20));
   static final BridgeAddress PEER = BridgeAddress.fromHex("0x" + "33".repeat(20));
@@ -72,7 +76,7 @@ final class FakeRoute implements RouteView, RouteView.Source, RouteSigner, Liste
     return new WatchedRoute(OTHER, List.of(this), List.of(this), Optional.of(this), Set.of(SOURCE));
   }
 
-  /** Returns the watch of a stream whose destination lists only this route. */
+  /** Returns a watch for a stream whose destination's chain file lists only this token route. */
   StreamWatch watch(WatchContext context, StreamId stream, FakeView source, FakeView inbox)
       throws IOException {
     return new StreamWatch(
@@ -91,7 +95,7 @@ final class FakeRoute implements RouteView, RouteView.Source, RouteSigner, Liste
     return watched();
   }
 
-  /** Adds payouts that await the verifier, and returns their ids. */
+  /** Adds payouts that wait for the watcher to confirm them as genuine, and returns their ids. */
   Set<Long> add(int number, Outcome outcome) {
     return Stream.generate(() -> add(outcome, Optional.empty()))
         .limit(number)
@@ -184,7 +188,10 @@ final class FakeRoute implements RouteView, RouteView.Source, RouteSigner, Liste
   @Override
   public void onRole(KeyRoles.RouteRole role) {}
 
-  /** A node releases each payout as soon as it is confirmed. */
+  /**
+   * Confirms the payouts and removes them from the waiting ones, as if a node released each payout
+   * as soon as it is confirmed.
+   */
   @Override
   public boolean confirm(List<Payout> genuine, int endpoint, CompletionStage<?> stop)
       throws IOException {

@@ -45,7 +45,10 @@ final class FakeView implements ChainView {
   long prunedBelow;
   Set<Hash32> sentHashes = Set.of();
 
-  /** The clock of the newest block, which is final. Each second has one block. */
+  /**
+   * Supplies the timestamp of the newest block, which is also finalized. There is one block per
+   * second.
+   */
   InstantSource clock;
 
   FakeView(InstantSource clock) {
@@ -64,7 +67,10 @@ final class FakeView implements ChainView {
     return Hash32.of(ByteBuffer.allocate(32).putLong(seed).array());
   }
 
-  /** Completes a rewind, which also installs a trusted validator set. */
+  /**
+   * Sets the Inbox back to an earlier position, as the recovery from a forgery does. Such a rewind
+   * also installs a trusted validator set.
+   */
   void rewind(StreamPosition anchor) {
     accepted = anchor;
     trust = new InboxTrust(Instant.MAX, trust.replacements() + 1, false);

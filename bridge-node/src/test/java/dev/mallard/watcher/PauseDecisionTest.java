@@ -17,7 +17,11 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests pauses in a cooldown, at a watcher's first start, and after a backdated expiry. */
+/**
+ * Tests when the watcher pauses payouts in three special cases: while a contract refuses a pause
+ * because its last pause is too recent, at the watcher's first start, and after forging validators
+ * have backdated their set's expiry.
+ */
 final class PauseDecisionTest extends StreamWatchTestBase {
   private void forgeWithExpiryZero() {
     forgeConflict();

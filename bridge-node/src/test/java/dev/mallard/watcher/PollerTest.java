@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests that a slow endpoint holds up nothing. */
+/**
+ * Tests that a slow RPC endpoint delays neither the watcher nor the requests to other endpoints.
+ */
 final class PollerTest extends WatchTestBase {
   @Test
   void aSlowTaskIsNotRepeatedAndItsOldResultExpires() {

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests what the watcher confirms and pauses in a route, with fake endpoints. */
+/**
+ * Tests which of a token route's payouts the watcher confirms as genuine, and when it pauses the
+ * route. The RPC endpoints are fakes.
+ */
 final class RouteDecisionTest extends StreamWatchTestBase {
   private static final int FLOOD = 3 * PayoutBacklog.TRACKED_MAX;
 
@@ -31,7 +34,10 @@ final class RouteDecisionTest extends StreamWatchTestBase {
     restart();
   }
 
-  /** Unless a test forges the stream, each payout has an entry in the verified prefix. */
+  /**
+   * Polls once a second for the given time. Unless the test has forged an entry, it first makes
+   * both chains show a genuine entry for each of the route's payouts.
+   */
   private void poll(int seconds) {
     for (int passed = 0; passed < seconds; passed++) {
       now = now.plusSeconds(1);

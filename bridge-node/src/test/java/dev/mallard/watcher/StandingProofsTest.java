@@ -17,9 +17,15 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests how long a proof stands, and what the watcher does while it stands. */
+/**
+ * Tests how long the watcher's proof of a forgery stays in force, and what the watcher does during
+ * that time.
+ */
 final class StandingProofsTest extends StreamWatchTestBase {
-  /** Delivers the next entry early, and sends it once the watcher has its proof. */
+  /**
+   * Makes the Inbox accept an entry that the source has not sent yet. Once the watcher has proven
+   * that forgery, the source sends the same entry.
+   */
   private void deliverEarly() {
     inbox.accepted = genuine(source.sent + 1);
     run(120, 1);
@@ -37,7 +43,10 @@ final class StandingProofsTest extends StreamWatchTestBase {
         .count();
   }
 
-  /** Leaves only the evidence file, as release 0.4.0 did when it resolved an alert. */
+  /**
+   * Restarts the watcher with only the forgery's evidence file in its data folder. Release 0.4.0
+   * left that state after it had resolved a forgery's alert.
+   */
   private void restartWithResolvedEvidence() throws IOException {
     for (String name : List.of("stream-1-2", "proofs-1-2", "alerts")) {
       Files.deleteIfExists(store.path(name));

@@ -111,7 +111,10 @@ abstract class StreamWatchTestBase extends WatchTestBase {
     restart();
   }
 
-  /** The watcher reads both chains once, if they are reachable. */
+  /**
+   * Restarts the watcher with the setting that pauses payouts once an entry has been unverifiable
+   * for an hour. Before the restart, the watcher reads both chains once, if they are reachable.
+   */
   void pauseUncheckedAfterAnHour() throws IOException {
     pauseUnchecked = Optional.of(Duration.ofHours(1));
     watch.poll();
@@ -119,8 +122,9 @@ abstract class StreamWatchTestBase extends WatchTestBase {
   }
 
   /**
-   * Polls every ten seconds, and asserts the number of attempts to pause outside a cooldown since
-   * the test began.
+   * Polls every ten seconds for the given time, and then asserts how many pauses the watcher has
+   * attempted since the test began. Attempts that were refused because the last pause was too
+   * recent do not count.
    */
   void run(int seconds, int attempts) {
     for (int passed = 0; passed < seconds; passed += 10) {

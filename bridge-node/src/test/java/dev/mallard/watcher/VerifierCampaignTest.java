@@ -22,7 +22,10 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs a verifier of two streams through random transfers, forgeries, reorgs and rewinds. */
+/**
+ * Tests a watcher that confirms a token route's payouts on two streams, under random transfers,
+ * forgeries, reorgs and rewinds of the Inbox.
+ */
 final class VerifierCampaignTest extends WatchTestBase {
   private static final int DAILY = 100;
   private static final Duration DAY = Duration.ofDays(1);
@@ -57,7 +60,10 @@ final class VerifierCampaignTest extends WatchTestBase {
       sent.add(entry(sent.size() + 1));
     }
 
-    /** Validators that have forged entries also deliver genuine ones on top of them. */
+    /**
+     * Delivers the sent entries beyond the Inbox's count. It does so even after a forgery, because
+     * the forging validators can deliver genuine entries on top of forged ones.
+     */
     void deliver() {
       while (accepted.size() < sent.size()) {
         accept(sent.get(accepted.size()));
@@ -81,7 +87,10 @@ final class VerifierCampaignTest extends WatchTestBase {
       return count;
     }
 
-    /** A route of release 0.5.0 goes on listing its void payouts. */
+    /**
+     * Sets the Inbox back to its last genuine entry. With {@code listsVoid}, the route keeps
+     * listing the payouts of the undone entries, as a route of release 0.5.0 does.
+     */
     void rewind(boolean listsVoid) {
       accepted.subList(prefix(), accepted.size()).clear();
       inbox.rewind(position(accepted, accepted.size()));
@@ -120,7 +129,8 @@ final class VerifierCampaignTest extends WatchTestBase {
       for (Confirmation last : confirmations) {
         total += last.amount();
         assertTrue(total <= DAILY * (Duration.between(start, last.time()).toDays() + 1));
-        // A larger payout has gathered whole allowances on earlier days.
+        // A payout above the daily allowance was charged whole allowances on earlier days, so only
+        // its remainder counts on the day of its confirmation.
         int inOneDay =
             confirmations.stream()
                 .filter(one -> one.time().isAfter(last.time().minus(DAY)))

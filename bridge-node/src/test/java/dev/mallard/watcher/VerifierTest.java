@@ -31,7 +31,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests what keeps a verifier from confirming genuine payouts, and what it says of a contract. */
+/**
+ * Tests what keeps the watcher from confirming a token route's genuine payouts, and what it reports
+ * about the route's contract.
+ */
 final class VerifierTest extends StreamWatchTestBase {
   private static final RsmId HERE = new RsmId(2);
   private static final StreamId BACK = new StreamId(HERE, new RsmId(1));
@@ -39,7 +42,10 @@ final class VerifierTest extends StreamWatchTestBase {
   private final FakeRoute route = new FakeRoute(clock);
   private final FakeView otherInbox = new FakeView(clock);
 
-  /** The default allowance is then 100. */
+  /**
+   * Lists a token route whose supply is 1,000. By default the watcher confirms a tenth of the
+   * supply per day, which is 100.
+   */
   @BeforeEach
   void list() throws IOException {
     route.supply = 1_000;
@@ -231,7 +237,10 @@ final class VerifierTest extends StreamWatchTestBase {
     assertEquals(Optional.of("100"), allowance());
   }
 
-  /** The peer's token has two decimals. */
+  /**
+   * Records the token supply of the route's contract on the other chain, whose token has two
+   * decimals.
+   */
   private void putPeer(RouteMode mode, BridgeAddress token, long supply) {
     var custody = new RouteCustody(mode, token, 2);
     var peer =

@@ -38,7 +38,10 @@ abstract class WatchTestBase {
     alerts = new Alerts(store, clock, /* hasWebhook= */ true);
   }
 
-  /** Returns a context with a margin of one minute, and a grace period of two. */
+  /**
+   * Returns a context that lets a chain's timestamps be one minute ahead, and lets an entry stay
+   * unverified for two minutes without an alert.
+   */
   final WatchContext context(Executor workers) {
     Duration minute = Duration.ofMinutes(1);
     return new WatchContext(
@@ -57,7 +60,7 @@ abstract class WatchTestBase {
         alerts);
   }
 
-  /** Returns the routes of a watcher that has found these streams. */
+  /** Returns the REST operations of a watcher that watches these streams. */
   final WatchRoutes routes(StreamWatch... streams) {
     return new WatchRoutes(
         () -> new NetworkWatch.State(List.of(streams), /* isComplete= */ true, Optional.empty()),

@@ -163,7 +163,10 @@ final class CacheIT {
     assertFalse(usesCache(arm, "-javaagent:agent.jar"));
   }
 
-  /** Runs a command, which must print only its result, and returns whether it came from a cache. */
+  /**
+   * Runs {@code mallard --version}, asserts that it prints nothing but the version, and returns
+   * whether the JVM loaded the main class from an ahead-of-time cache.
+   */
   private boolean usesCache(Path installation, String options) throws Exception {
     assertEquals(0, exitCode(startVersion(installation, options)), text("output"));
     assertEquals("mallard " + System.getProperty("mallard.version") + "\n", text("output"));

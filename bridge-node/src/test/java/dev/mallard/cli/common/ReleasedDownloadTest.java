@@ -15,7 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Repeats the download that a release stored through {@link DownloadSample}. */
+/**
+ * Tests downloading a chain file again into a folder in which an earlier release has stored it, by
+ * running {@link DownloadSample}.
+ */
 final class ReleasedDownloadTest {
   @ParameterizedTest
   @ValueSource(strings = "5c1ed1e79")

@@ -12,7 +12,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
-/** Tests which of a quote's findings let a command go on. */
+/**
+ * Tests which findings of a fee quote stop a command, and which the user can override with {@code
+ * --accept}.
+ */
 final class AcceptOptionTest {
   @ParameterizedTest
   @CsvSource({

@@ -223,7 +223,10 @@ final class KeyCommandTest {
     }
   }
 
-  /** Neither seed is a valid secp256k1 key. */
+  /**
+   * Imports the Algorand seeds whose bits are all zero and all one. The import must work although
+   * neither is a valid secp256k1 key.
+   */
   @Test
   void importsTheLowestAndTheHighestSeed() {
     assertEquals(
@@ -350,7 +353,8 @@ final class KeyCommandTest {
     assertTrue(refused.toString().contains("or be a bridge key"), refused::toString);
 
     String json = Files.readString(file);
-    // The second form is what a program sees that ignores the cipher's name.
+    // web3j must refuse this Ed25519 keystore, also without the suffix of the cipher's name. The
+    // form without it simulates a program that ignores that name.
     for (String text : List.of(json, json.replace("/ed25519", ""))) {
       Files.writeString(file, text);
       assertThrows(

@@ -19,7 +19,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that a node's operator learns of listings that a newer chain file has withdrawn. */
+/**
+ * Tests that a node's operator learns of the token routes and gas pools that a newer version of a
+ * chain file omits.
+ */
 final class WithdrawnListingTest {
   private static final BridgeAddress KEPT = new RsmId(0x77).asAddress();
   private static final BridgeAddress ROUTE = new RsmId(0x78).asAddress();

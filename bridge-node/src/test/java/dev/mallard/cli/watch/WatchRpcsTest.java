@@ -28,7 +28,10 @@ final class WatchRpcsTest {
     assertThrows(ParameterException.class, () -> quorum(first, second, chosen));
   }
 
-  /** Returns the quorum for two chains with these numbers of endpoints. */
+  /**
+   * Returns how many RPC endpoints must agree, for two chains with these numbers of endpoints.
+   * {@code chosen} is the value of {@code --rpc-quorum}, or null.
+   */
   private static int quorum(int first, int second, String chosen) {
     List<String> words = new ArrayList<>();
     for (int port = 1; port <= first + second; port++) {

@@ -83,7 +83,10 @@ final class AlgorandRoutesTest {
             List.of(FILE, FakeGuide.chain(REMOTE).withRpc(URI.create("http://127.0.0.1:1")))));
   }
 
-  /** Returns a message with FLAG_KEEP that its recipient has rejected with plain text. */
+  /**
+   * Returns a message that its recipient has rejected with a plain-text reason. It has FLAG_KEEP,
+   * which makes the Inbox store a failed message for a retry.
+   */
   private static MessageRecord failed(
       StreamId stream, BridgeAddress sender, BridgeAddress recipient) {
     return failed(stream, 1, sender, recipient, OutboxEntry.KEEP, 5);

@@ -182,7 +182,10 @@ public final class FakeGuide implements BridgeGuide {
         isDeposit);
   }
 
-  /** Only a transfer to an account that is not written in hex has rounded amounts and a call. */
+  /**
+   * Returns fixed transfer details, with rounded amounts and a contract call, if the recipient's
+   * account is longer than an EVM address. Returns empty for all other requests.
+   */
   private static Optional<Quote.Transfer> transferOf(QuoteRequest request) {
     return request instanceof TransferRequest transfer
             && transfer

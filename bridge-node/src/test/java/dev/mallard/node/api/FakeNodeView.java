@@ -101,7 +101,7 @@ public final class FakeNodeView implements NodeView {
     return CoverageStatus.of(new StakeCoverage(StakeSource.SONIC_SFC, Optional.of(amounts)), 1_000);
   }
 
-  /** Replaces the coverage, which is 75 % at first. */
+  /** Sets the share of the chain's stake that runs bridge nodes, which is 75 % at first. */
   public void setCoverage(CoverageStatus status) {
     coverage = status;
   }

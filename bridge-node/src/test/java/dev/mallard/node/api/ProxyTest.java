@@ -61,7 +61,10 @@ final class ProxyTest {
     assertEquals(429, status);
   }
 
-  /** An empty bucket may have regained a token or two, whereas a fresh one has 20. */
+  /**
+   * Asserts that the client is rate-limited within ten requests. Its exhausted token bucket may
+   * have regained a token or two, but a fresh bucket would allow 20 requests.
+   */
   private void assertLimited(String path, String... headers) throws Exception {
     int status = 0;
     for (int i = 0; i < 10 && status != 429; i++) {
@@ -86,7 +89,8 @@ final class ProxyTest {
   void anonymousRequestsDoNotUseUpTheOperatorsRateLimit() throws Exception {
     flood();
     assertLimited("/metrics");
-    // More than the refill allows, so a token that the shared bucket regained cannot pass for it.
+    // Send several requests. A single one could succeed merely because the anonymous clients'
+    // bucket has regained a token, but five cannot.
     for (int i = 0; i < 5; i++) {
       assertEquals(200, rest.get("/metrics", "Authorization", "Bearer " + TOKEN).statusCode());
     }

@@ -24,7 +24,10 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests what REST says about messages while the index has gaps. */
+/**
+ * Tests what the REST API reports about messages while the node's message index lacks some entries
+ * or blocks.
+ */
 final class UnknownAnswersTest {
   private static final List<Gap> PRUNED = List.of(new Gap(1, 3, Reason.PRUNED));
 
@@ -39,7 +42,10 @@ final class UnknownAnswersTest {
     rest.close();
   }
 
-  /** The local chain has five entries of the stream. */
+  /**
+   * Sets the ranges of entries and blocks that the message index lacks, for a stream of which the
+   * local chain has five entries.
+   */
   private void setGaps(StreamId stream, List<Gap> entries, List<Gap> blocks) {
     rest.view()
         .setGaps(
@@ -47,7 +53,10 @@ final class UnknownAnswersTest {
                 stream, OptionalLong.of(5), stream.equals(IN) ? 5 : 0, entries, blocks));
   }
 
-  /** Returns a response's status and its reason for an unknown, as far as they are present. */
+  /**
+   * Requests a path, and returns the response's fields {@code status} and {@code unknown.reason},
+   * separated by a space. An absent field is left out.
+   */
   private String answer(String path) throws Exception {
     JsonObject json = new JsonObject(rest.get("/v1/" + path).body());
     return (json.getValue("status", "")
@@ -70,7 +79,8 @@ final class UnknownAnswersTest {
   @Test
   void aStreamThatTheNodeDoesNotServeIsNeverAwaited() throws Exception {
     setGaps(IN, List.of(), List.of());
-    // The first does not touch the node's chain, and the second has no [[remote]] table.
+    // Stream 2-3 does not involve the node's chain 1. Stream 1-3 does, but the node has no
+    // [[remote]] table for chain 3.
     for (String stream : List.of("2-3", "1-3")) {
       for (String tail : List.of("", "?while=unknown", "/details")) {
         assertEquals("404 remote", answer("messages/" + stream + "-1" + tail));
@@ -162,7 +172,10 @@ final class UnknownAnswersTest {
     assertFalse(rest.json("/v1/messages/2-1-1").getBoolean("isFinal"), "although it is years old");
   }
 
-  /** Clients up to 0.3.0 wait for {@code isFinal} alone. */
+  /**
+   * Clients up to release 0.3.0 stop waiting only when {@code isFinal} is set. A delivered message
+   * must therefore become final even if no node reports its receipt.
+   */
   @Test
   void anOldDeliveryEndsWithoutAReceiptThatNoNodeReports() throws Exception {
     rest.view().index().add(IN, 1, MessageStage.EXECUTED, Optional.of(Outcome.EXECUTED));

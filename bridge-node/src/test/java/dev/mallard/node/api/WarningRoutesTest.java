@@ -211,7 +211,10 @@ final class WarningRoutesTest {
     assertNoQuorum(rest.json(incoming), 2);
   }
 
-  /** Executes an outgoing message, so that quotes in that direction have a time. */
+  /**
+   * Records an outgoing message as executed, so that quotes in that direction include an estimate
+   * of the delivery time.
+   */
   private void recordALatencySample() throws Exception {
     rest.view()
         .index()

@@ -18,7 +18,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests sweeps for events that no state can confirm, such as a retry. */
+/**
+ * Tests that the follower finds an Inbox event that an RPC's empty response has omitted. It uses a
+ * retry, whose loss the Inbox's state would not reveal. A sweep is one query for the events of many
+ * blocks.
+ */
 final class EmptyResponseTest implements ChainListener, LinkListener {
   private static final long FROM = 1_000;
 
@@ -49,7 +53,10 @@ final class EmptyResponseTest implements ChainListener, LinkListener {
     assertEquals(hasEmptyBlocks ? List.of() : List.of(FROM + 11), List.copyOf(chain.eventsFrom));
   }
 
-  /** Returns an event that the response to the last sweep has left out. */
+  /**
+   * Returns a retry event in a block that the follower has just queried, and which the response to
+   * that query has omitted.
+   */
   private InboxEvent loseRetry() {
     chain.finalized = FROM;
     follower.add(

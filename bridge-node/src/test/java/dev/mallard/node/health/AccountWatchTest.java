@@ -24,7 +24,8 @@ final class AccountWatchTest {
     chain.funds = balance(0);
     watch.onChainPolled(100, 0);
     chain.funds = balance(1_000);
-    // The balance shows the poll, so the stream itself is not needed.
+    // The stream can be null: the test checks only that adding a stream causes another poll, which
+    // the updated balance shows.
     watch.add(null);
     watch.remove(null);
     watch.onChainPolled(100, 1);

@@ -112,7 +112,10 @@ final class HeadLagTest {
     status = new ChainStatus(settings, () -> true, List::of, RestoreDiagnosis.NONE);
   }
 
-  /** An Algorand block's timestamp is at most 25 s after that of its predecessor. */
+  /**
+   * An Algorand block's timestamp is at most 25 s after that of its predecessor. After a halt, the
+   * timestamps therefore need many blocks to catch up, which must not count as lag.
+   */
   @Test
   void timestampsThatCatchUpAfterAHaltAreNoLag() {
     useAlgorand();

@@ -40,7 +40,10 @@ class LinkHealthTest {
   private long executedRemotely;
   private final Clock clock = new Clock();
 
-  /** The index's times, by stage and index. The node starts at time 0. */
+  /**
+   * The times at which messages reached their stages, as the message index would store them. Each
+   * key is a stage and a message's index. The node starts at time 0.
+   */
   private final Map<String, Long> stored = new HashMap<>();
 
   private final List<Long> unanswered = new ArrayList<>();
@@ -238,7 +241,10 @@ class LinkHealthTest {
     assertTrue(remedy.startsWith("fix the reported error"), remedy);
   }
 
-  /** Returns a stream with nine bundles, of which five are accepted and two are settled. */
+  /**
+   * Returns the status of a stream with nine bundles, of which the Inbox has accepted five and
+   * executed two.
+   */
   private static DestinationStatus withPendingEntries(long held) {
     return new DestinationStatus(Blocks.STREAM, 9, held, 2, 2, 20, 0, 0, 0, "", AWAITED, "", 5, 50);
   }

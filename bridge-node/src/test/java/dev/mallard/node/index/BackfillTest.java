@@ -53,7 +53,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests how a real index finds and fills its gaps from a fake chain, in virtual time. */
+/**
+ * Tests how a real message index finds the entries and blocks that it lacks, and reads them from a
+ * fake chain, in virtual time.
+ */
 @Tag("CATCH-1")
 final class BackfillTest {
   private static final StreamId IN = OUT.reverse();

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A forged receipt or answer can name any unsigned 64-bit index. */
+/**
+ * Tests the message index with forged receipts and responses, which can refer to a message by any
+ * unsigned 64-bit number.
+ */
 final class ForgedReceiptsTest {
   @ParameterizedTest
   @ValueSource(

@@ -15,8 +15,9 @@ import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A chain of random but possible events, whose unfinalized blocks can be replaced. Each stream has
- * {@link #MESSAGES} messages. The even incoming ones can be retried, and all others are transfers.
+ * A fake chain with random but valid Inbox events, whose unfinalized blocks can be replaced. Each
+ * stream has {@link #MESSAGES} messages. Incoming messages with an even index can be retried, and
+ * all other messages are token transfers.
  */
 final class ForkingChain {
   static final int MESSAGES = 4;
@@ -39,7 +40,10 @@ final class ForkingChain {
     return events.stream().filter(it -> blocks.contains(EventProjection.block(it))).toList();
   }
 
-  /** Replaces the blocks after {@code kept} with as many others. */
+  /**
+   * Simulates a reorg: replaces the blocks after block {@code kept} with the same number of new
+   * blocks.
+   */
   void fork(long kept) {
     long height = head;
     events.removeIf(it -> EventProjection.block(it) > kept);

@@ -33,7 +33,10 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.apache.tuweni.bytes.Bytes;
 
-/** A node's index and its answers, with the messages of a {@link ForkingChain}. */
+/**
+ * A node's message index for the messages of a {@link ForkingChain}, with the status reports that
+ * the node derives from it.
+ */
 final class IndexedNode implements AutoCloseable {
   private static final BridgeAddress BRIDGE = StoreFixtures.address(50);
 
@@ -95,7 +98,10 @@ final class IndexedNode implements AutoCloseable {
     return log;
   }
 
-  /** Returns the answer about a message, once all queued facts are written. */
+  /**
+   * Waits until the index has written all queued updates, and returns the node's status report of a
+   * message.
+   */
   MessageReport report(StreamId stream, long index) throws IOException {
     assertTrue(index().write(_ -> {}));
     InvocationHandler handler =

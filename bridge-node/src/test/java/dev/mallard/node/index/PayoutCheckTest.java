@@ -56,7 +56,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests how a real index learns of void payouts from a route whose records are faked. */
+/**
+ * Tests how a real message index learns that a token route's waiting payouts are void, because a
+ * rewind of the Inbox has undone their entries. The route's records are faked.
+ */
 final class PayoutCheckTest {
   private static final BridgeAddress ROUTE = address(51);
   private static final long BLOCK = 5;

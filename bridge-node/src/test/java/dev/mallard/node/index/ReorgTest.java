@@ -40,7 +40,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests that the facts of unfinalized blocks are shown, are never final, and yield to finality. */
+/**
+ * Tests that the message index shows the events of unfinalized blocks, never reports them as final,
+ * and replaces them with those of the finalized blocks.
+ */
 final class ReorgTest {
   private static final Hash32 TX = Blocks.hash(1);
   private static final TransferDelay DELAY = new TransferDelay(5, TransferDelay.State.LIMIT, 9);
@@ -144,7 +147,11 @@ final class ReorgTest {
         Set.copyOf(changes));
   }
 
-  /** Clients stop waiting on a known status with a lasting {@code unknown}. */
+  /**
+   * Clients stop waiting if a message has a status and its field {@code unknown} gives a lasting
+   * reason. So that field must stay empty until the delivery is finalized, even if the source's
+   * nodes do not respond.
+   */
   @Test
   void silentSourceNodesDoNotEndTheWaitForFinality() throws IOException {
     node.peers = new NodeView.PeerReports(true, false, false);
@@ -195,7 +202,10 @@ final class ReorgTest {
     return Seeds.range(1, 12);
   }
 
-  /** Like the follower, the node reads a height as unfinalized only once between restarts. */
+  /**
+   * As with the real follower, the node reads the unfinalized block at each height only once,
+   * unless it restarts. It thus misses the replacement blocks of a reorg until they are finalized.
+   */
   @ParameterizedTest
   @MethodSource("seeds")
   void aNodeThatSawForksAgreesWithOneThatReadOnlyFinalizedBlocks(long seed) throws IOException {

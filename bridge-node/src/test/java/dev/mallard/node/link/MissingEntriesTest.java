@@ -31,7 +31,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Recovers an entry through a real replica and its router. */
+/** Tests that a real replica fetches an entry that its message index lacks from a peer. */
 class MissingEntriesTest {
   private static final StreamId STREAM = Blocks.STREAM;
 

@@ -143,7 +143,10 @@ class PendingEntriesTest {
     node.receive(sources.replica(0), new PeerMessage.BundleMessage(offered, 3, 0));
   }
 
-  /** Responds to requests for new attestations, at the rate that a source allows. */
+  /**
+   * Acts as a source node for the given time: it signs bundles again for the epoch that the node
+   * requests, at the rate to which a real source node limits such requests.
+   */
   private void reSignFor(int seconds) {
     ServeBudget budget = new ServeBudget(1, 250, 0);
     for (int tick = 0; tick < 10 * seconds; tick++) {
@@ -160,7 +163,10 @@ class PendingEntriesTest {
     }
   }
 
-  /** Lets the Inbox accept bundles, and adopt a set that has expired this long ago. */
+  /**
+   * Makes the Inbox accept bundles and switch to the next epoch's validator set, and then advances
+   * the time until that set has been expired for {@code millisAgo}.
+   */
   private void acceptAndExpire(int bundles, long millisAgo) {
     chain.accepted = bundles;
     chain.epoch = Epoch.FIRST.next();

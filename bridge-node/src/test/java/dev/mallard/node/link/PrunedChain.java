@@ -51,7 +51,10 @@ public final class PrunedChain implements ChainConnector, ValidatorList {
 
   InboxRecovery recovery = InboxRecovery.NONE;
 
-  /** The state with which {@link #confirmInbox} corrects that of {@link #inbox}. */
+  /**
+   * If present, the Inbox state that {@link #confirmInbox} returns, in place of the state that it
+   * was asked to confirm.
+   */
   Optional<InboxState> corrected = Optional.empty();
 
   private static BlockHead head(long number) {

@@ -165,7 +165,11 @@ class RefundStatusTest {
     waitFor("the retry is indexed", () -> index.facts(OUT, 1).size() == 2);
   }
 
-  /** Like a plug-in of 0.3.0, this connector has no history, so it starts without sweeps. */
+  /**
+   * Like a plug-in for release 0.3.0, this connector cannot read past blocks for the message index.
+   * The node therefore does not at first query blocks without a delivery, but must still read the
+   * block of this retry.
+   */
   @Test
   void aRetryThatWasSeenBesideADeliveryIsReadOnceItIsFinalized() throws Exception {
     chain.block++;

@@ -46,7 +46,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Status requests between real indexes. Two peers, which hold r + 1 stake, share one index. */
+/**
+ * Tests requests for a message's status between nodes with real message indexes. Two remote peers,
+ * which together hold r + 1 stake, respond from the same index.
+ */
 class StatusExchangeTest {
   private static final StreamId STREAM = Blocks.STREAM;
   private static final MessageId ID = new MessageId(STREAM, 1);
@@ -126,7 +129,8 @@ class StatusExchangeTest {
     }
 
     MessageRecord stored() throws StoreException {
-      // This write returns once the queued facts are visible too.
+      // Wait for the index's queued updates: this blocking write returns only once they are visible
+      // too.
       assertTrue(index.write(writer -> writer.onBlocksRead(STREAM, 1, 1)));
       return index.find(STREAM, 1).orElseThrow();
     }

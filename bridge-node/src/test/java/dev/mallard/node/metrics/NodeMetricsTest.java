@@ -78,7 +78,11 @@ final class NodeMetricsTest {
         coverageSamples(CoverageStatus.NO_REGISTRY));
   }
 
-  /** Returns the samples that the coverage causes, without the states that do not apply. */
+  /**
+   * Sets the share of the stake that runs bridge nodes, and returns the resulting {@code
+   * mallard_stake_} samples. It omits labelled samples of value 0, which stand for states that do
+   * not apply.
+   */
   private List<String> coverageSamples(CoverageStatus coverage) {
     view.setCoverage(coverage);
     return metrics

@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Tests when a node reads its chain's coverage, and when it withdraws the result. */
+/**
+ * Tests when a node reads the share of its chain's stake that runs bridge nodes (the coverage), and
+ * when it stops reporting the result.
+ */
 final class CoverageWatchTest {
   private static final String UNKNOWN =
       "the share of the chain's stake that runs a bridge node is unknown: ";
@@ -31,7 +34,10 @@ final class CoverageWatchTest {
   private final List<Long> readSeconds = new ArrayList<>();
   private long seconds;
 
-  /** By default the chain's coverage in percent equals the finalized block, which is 75. */
+  /**
+   * A fake reader that returns the block's number as the percentage of stake that runs bridge
+   * nodes. The finalized block is 75 by default.
+   */
   private CoverageWatch.Reader reader =
       block ->
           new StakeCoverage(

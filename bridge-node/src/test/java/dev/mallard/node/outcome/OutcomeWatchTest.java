@@ -33,7 +33,10 @@ import java.util.function.Supplier;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Test;
 
-/** Tests the checks of outcomes while the RPCs fail or lag. */
+/**
+ * Tests how a node checks a message's outcome against the chains while their RPC endpoints fail or
+ * lag.
+ */
 final class OutcomeWatchTest {
   private static final StreamId STREAM = new StreamId(new RsmId(1), new RsmId(2));
   private static final BridgeAddress GATEWAY = BridgeAddress.fromHex("0x" + "ab".repeat(20));
@@ -42,7 +45,9 @@ final class OutcomeWatchTest {
   private final Set<Change> changes = ConcurrentHashMap.newKeySet();
   private final AtomicLong nanos = new AtomicLong();
 
-  /** Empty while the RPCs are down. */
+  /**
+   * The stream's progress as the fake chains report it; empty while their RPC endpoints are down.
+   */
   private volatile Optional<StreamProgress> ends = Optional.empty();
 
   private volatile Optional<GatewayResult> gatewayResult = Optional.empty();

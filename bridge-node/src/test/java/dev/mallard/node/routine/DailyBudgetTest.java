@@ -20,12 +20,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the budgets and the other durable figures of routine work. */
+/**
+ * Tests the daily budgets for the transactions that a node sends by itself, and the other figures
+ * about them that survive a restart.
+ */
 final class DailyBudgetTest {
   @TempDir private Path folder;
   private Instant now = Instant.parse("2030-01-01T23:10:00Z");
 
-  /** Each call builds new objects, as a restart does. */
+  /** Returns a budget that is loaded from the folder, so that each call simulates a restart. */
   private DailyBudget budget(String kind) {
     return new DailyBudget(new RoutineRecords(folder), kind, BigInteger.valueOf(100), () -> now);
   }

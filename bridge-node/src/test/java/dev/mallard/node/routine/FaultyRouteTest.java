@@ -31,7 +31,10 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Tests that a listed address which cannot be read to its end hides no payout of the bridge. */
+/**
+ * Tests that a node still reports the TokenBridge's delayed payouts if a token route in the chain
+ * file reverts, or claims more payouts than can be read.
+ */
 final class FaultyRouteTest {
   private static final JsonMapper JSON = JsonMapper.shared();
   private static final RsmId REMOTE = new RsmId(2);
@@ -40,7 +43,7 @@ final class FaultyRouteTest {
   private static final String COUNT = Hash.sha3String("delayedCount()").substring(0, 10);
   private static final String DELAYED = Hash.sha3String("delayed(uint256)").substring(0, 10);
 
-  /** One more than a listing reads. */
+  /** The number of delayed payouts: one more than a node reads in a single poll. */
   private static final int PAYOUTS = KnownPayouts.READS_MAX + 1;
 
   enum Fault {

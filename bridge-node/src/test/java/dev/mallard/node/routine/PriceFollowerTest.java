@@ -28,7 +28,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests a validator that backs a proposal which has no quorum yet. */
+/**
+ * Tests a node that votes for a proposed message price in its chain's council, while the proposal
+ * still lacks enough approvals.
+ */
 final class PriceFollowerTest {
   private static final Price WANTED = PriceVoteTest.price(150);
   private static final GasNeeds REPRICED = new GasNeeds(Map.of(), 200_000, 400_000);

@@ -24,7 +24,10 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Tests a validator's votes on a price of 100 gwei, whose range ends at 1000. */
+/**
+ * Tests a validator's votes on changing a message price of 100 gwei, which the Outbox allows to
+ * rise to 1000 gwei.
+ */
 final class PriceVoteTest {
   private static final long GAS = 600_000;
   private static final Instant SET_AT = Instant.parse("2030-01-01T00:00:00Z");

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Continues from the file that a release wrote through {@link RoutineSample}. */
+/**
+ * Tests that a node continues from the spending records that an earlier release wrote by running
+ * {@link RoutineSample}.
+ */
 final class ReleasedRoutineTest {
   @ParameterizedTest
   @ValueSource(strings = "5c1ed1e79")
@@ -32,7 +35,8 @@ final class ReleasedRoutineTest {
     assertEquals(2, state.count("failures.2-1-7"));
     assertEquals(NOW.getEpochSecond(), state.count("failed-at.2-1-7"));
 
-    // Routes may use half of the 900 that the TokenBridge has left, and have used 200.
+    // Releases of the TokenBridge's payouts have left 900 of the budget. Token routes may use half
+    // of that, and have used 200, so 250 remain.
     assertFalse(budget(records, "release").share(50, true).tryReserve(BigInteger.valueOf(251)));
     assertTrue(budget(records, "release").share(50, true).tryReserve(BigInteger.valueOf(250)));
   }

@@ -48,7 +48,10 @@ final class ReleasesTest {
   private final Set<RsmId> forged = new HashSet<>();
   private Instant now = Instant.parse("2030-01-01T00:00:00Z");
 
-  /** A release costs 1, and takes effect when its sender checks it. */
+  /**
+   * A fake TokenBridge. Releasing a payout costs 1, and takes effect only when the node polls the
+   * transaction's progress.
+   */
   private static final class Bridge implements RoutineWork {
     private final Map<Long, DelayedPayout> waiting = new TreeMap<>();
     private final Set<RsmId> paused = new HashSet<>();
@@ -134,7 +137,10 @@ final class ReleasesTest {
             0));
   }
 
-  /** Delays a route's payout of the token that the TokenBridge holds too, and returns its key. */
+  /**
+   * Adds a delayed payout to a token route, in the same token as the TokenBridge's payouts, and
+   * returns the payout's key.
+   */
   private long delayInRoute(long number, long amount, Instant readyAt) {
     long key = TransferDelay.routeId(ROUTE, number);
     bridge.waiting.put(

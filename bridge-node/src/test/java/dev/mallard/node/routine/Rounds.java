@@ -15,7 +15,11 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 
-/** Builds rounds on a chain that finalizes a block each second, and metrics of routine work. */
+/**
+ * Builds test inputs for routine work, the transactions that a node sends by itself: the node's
+ * state at one poll (a {@link Round}), and sample metrics. The fake chain finalizes a block each
+ * second.
+ */
 public final class Rounds {
   private Rounds() {}
 
@@ -25,7 +29,10 @@ public final class Rounds {
     return new Round(new ChainHeads(head, head), now, turn, List.of());
   }
 
-  /** Returns a source with each metric of routine work, which keeps its records in a folder. */
+  /**
+   * Returns a source that reports every metric of a node's payout releases, price votes and
+   * spending. It stores its spending records in the folder.
+   */
   public static MetricSource allMetrics(Path folder) throws IOException {
     StreamId stream = new StreamId(new RsmId(1), new RsmId(2));
     BigInteger one = BigInteger.ONE;

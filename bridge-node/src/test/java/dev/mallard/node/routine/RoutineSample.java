@@ -8,7 +8,10 @@ import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Instant;
 
-/** Defines a sample of {@code routine.txt}, which nodes keep since 0.5.0. */
+/**
+ * Defines a fixture for compatibility tests: a sample of {@code routine.txt}, in which nodes since
+ * release 0.5.0 record their spending, earnings and failed payout releases.
+ */
 final class RoutineSample {
   static final Instant NOW = Instant.ofEpochSecond(1_799_000_000);
   static final RsmId REMOTE = new RsmId(2);

@@ -21,9 +21,15 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the metrics of routine work that has not read its chain. */
+/**
+ * Tests the metrics of the service that releases payouts and votes on prices, before it has read
+ * its chain.
+ */
 final class RoutineServiceTest {
-  /** A false 0 would resolve one alert, and the later rise would fire another. */
+  /**
+   * The counts of payouts must be absent, not 0, until they are read. A false 0 would resolve an
+   * active alert, and the rise to the true value would fire a new alert.
+   */
   @Test
   void payoutsAreNotCountedBeforeTheyAreRead(@TempDir Path folder) throws IOException {
     ConfigResult read =

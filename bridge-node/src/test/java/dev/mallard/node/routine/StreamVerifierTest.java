@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Tests the signs of a forgery that stop releases. */
+/** Tests which signs of a forged entry stop a node from releasing a stream's delayed payouts. */
 final class StreamVerifierTest {
   private final NodeStatus healthy = new FakeNodeView().status();
   private final StreamId incoming = healthy.destinations().getFirst().stream();

@@ -14,8 +14,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class MessageVerdictTest {
   /**
-   * A gap is on the source's or the destination's side. The result ends with "final" or the reason
-   * for an unknown.
+   * The columns are a message's stages, outcome, payout delay and flags, the chain whose facts the
+   * node lacks, and the expected result. That is the status, followed by "final" or by the reason
+   * why something is unknown, if either applies.
    */
   @ParameterizedTest
   @CsvSource(

@@ -36,7 +36,10 @@ final class HistorySample {
     }
   }
 
-  /** Indexes entry 4 live, and then backfills 1 and 2, which leaves a gap. */
+  /**
+   * Indexes entry 4 as a running node does, and then adds the older entries 1 and 2. Entry 3 stays
+   * missing.
+   */
   private static void index(IndexWriter index) {
     index.onEntries(OUT, 3, 1, List.of(entry(4)), List.of(hash(23)));
     index.onOlderEntries(

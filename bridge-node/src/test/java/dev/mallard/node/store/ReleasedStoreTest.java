@@ -125,7 +125,8 @@ class ReleasedStoreTest {
     open(upgraded).close();
     assertSameRecords(upgraded, fresh, BridgeStore.FAMILIES);
 
-    // The release never reads the kinds of rows that were added since.
+    // Delete the kinds of index rows that were added after that release, which never reads them.
+    // All other records must equal the ones that it wrote.
     try (StoreDatabase database = openDatabase(fresh);
         RecordBatch batch = database.newBatch()) {
       batch.deleteRange(RowKind.FAMILY, RowKind.POINTER.end(), RowKind.DELAY.end());
@@ -186,7 +187,11 @@ class ReleasedStoreTest {
     }
   }
 
-  /** Compares the index's messages after their conversion, and all other records before it too. */
+  /**
+   * Asserts that an earlier release's store has the same records as a fresh store. Opening a store
+   * converts its message index, so the index is compared only after that, and all other records
+   * both before and after.
+   */
   private void assertSameRecords(Path release, Path fresh) throws Exception {
     Path store = unpack(release, folder.resolve("released"));
     List<Family> unconverted = new ArrayList<>(BridgeStore.FAMILIES);

@@ -24,7 +24,7 @@ import org.apache.tuweni.bytes.Bytes;
 
 /**
  * Defines a sample store with the index's records that are new in 0.5.0: a token route's transfers
- * with each kind of delay, and the listing for which the index is correct.
+ * with each kind of delay, and the list of token routes with which the index was built.
  */
 final class RouteIndexSample {
   static final BridgeAddress BRIDGE = address(50);
@@ -50,7 +50,10 @@ final class RouteIndexSample {
     }
   }
 
-  /** Lists the route on both chains, as a node does at its start. */
+  /**
+   * Tells the message index that both chains' files list the sample token route, as a node does at
+   * its start.
+   */
   static IndexCorrection list(BridgeStore store) {
     IndexCorrection correction = new IndexCorrection(IN.destination(), store.messages(), store);
     correction.use(

@@ -226,8 +226,9 @@ class StoreFolderTest {
     try (StoreDatabase database =
         StoreDatabase.open(
             folder(), db, StoreLimits.defaults(), BridgeStore.FAMILIES, StoreDatabase.Mode.WRITE)) {
-      // Each flush of the large values begins a log, and the small ones keep the older logs in use.
-      // A fourth log begins only once the flush that began the third is complete.
+      // Create several write-ahead logs. Each flush of the large values begins a new log, and the
+      // unflushed small values keep the older logs in use. A fourth log begins only once the flush
+      // that began the third is complete.
       for (int i = 0; i < 1_000 && files(db, ".log").size() < 4; i++) {
         database.putDurably(JournalColumns.META, new byte[] {-1}, new byte[] {(byte) i});
         database.putDurably(Family.DEFAULT, new byte[] {-1, (byte) i}, new byte[1 << 18]);

@@ -11,7 +11,10 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 
-/** Tests when a part counts as stalled, and when it is rebuilt, with a limit of 100 s. */
+/**
+ * Tests when the watchdog counts a node's follower, submitter or signer as stalled, and when it
+ * rebuilds that part. The limit on the time without progress is 100 s.
+ */
 final class StallTimerTest {
   private static final List<Wait> WORK = List.of(new Wait("work", 0, 7));
 

@@ -21,7 +21,7 @@ final class WatchdogRig implements NodeClock, CallThreads {
   private final AtomicInteger running = new AtomicInteger();
   private final AtomicInteger seconds = new AtomicInteger();
 
-  /** Runs a step in each of so many seconds. */
+  /** Advances the time by {@code count} seconds, and runs the step after each second. */
   void pass(int count, Runnable step) {
     for (int i = 0; i < count; i++) {
       seconds.incrementAndGet();

@@ -113,7 +113,8 @@ final class WatchedFollowerTest implements LinkListener {
     nextBlock();
     assertEquals(List.of("read to 102"), events);
 
-    // Were the late result used, it would halt the stream.
+    // Let the abandoned call return with a reorg. The node must ignore that late result, which
+    // would otherwise halt the stream.
     chain.finalityViolation = reorg();
     stuck.close();
     rig.awaitReturns();
@@ -196,7 +197,10 @@ final class WatchedFollowerTest implements LinkListener {
     assertEquals(List.of(102L), eventPositions);
   }
 
-  /** A default method that is not forwarded would hide the connector's own. */
+  /**
+   * The watchdog's wrapper must forward the connector interface's default methods too. Otherwise
+   * the default would run in place of the wrapped connector's implementation.
+   */
   @Test
   void everyMethodOfAConnectorIsForwarded() {
     assertTrue(watched instanceof WatchedConnector);

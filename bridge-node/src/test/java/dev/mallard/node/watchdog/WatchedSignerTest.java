@@ -37,7 +37,10 @@ final class WatchedSignerTest {
   private final AtomicInteger clients = new AtomicInteger();
   @AutoClose private final StuckCall stuck = new StuckCall();
 
-  /** A client whose signatures show its number, and which runs an action before it signs. */
+  /**
+   * A fake client of a remote signer, which runs an action before it signs. Each signature encodes
+   * the client's number, so that tests can tell which client has signed.
+   */
   private record Client(int number, Runnable action) implements BridgeSigner {
     @Override
     public BridgeAddress address() {
@@ -55,7 +58,10 @@ final class WatchedSignerTest {
     return new Signature(Bytes.repeat((byte) client, Signature.BYTES));
   }
 
-  /** Returns a signer of which only the first client runs the action. */
+  /**
+   * Returns a watched signer whose first client runs the action before each signature. The clients
+   * that the watchdog creates in later rebuilds do not run it.
+   */
   private BridgeSigner signer(Runnable first) throws IOException {
     return watchdog.signer(() -> {
       int number = clients.incrementAndGet();
@@ -119,7 +125,8 @@ final class WatchedSignerTest {
       Future<Signature> caller = inBackground(() -> signer.sign(TEXT));
       stuck.awaitCalls(call);
       Map<String, Long> expected = Map.of("signer", (long) call);
-      // Time stops at the rebuild, because the released callers' failures could cause another.
+      // Stop advancing the time once the signer is rebuilt. The rebuild makes the waiting calls
+      // fail, and those failures could cause a further rebuild.
       for (int i = 0; i < 12 * LIMIT_SECONDS && !expected.equals(watchdog.rebuilds()); i++) {
         rig.pass(1, watchdog::onTick);
       }

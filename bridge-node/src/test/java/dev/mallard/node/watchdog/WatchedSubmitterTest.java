@@ -64,7 +64,10 @@ final class WatchedSubmitterTest {
   private final WatchedSubmitter submitter =
       new WatchedSubmitter(part, Instance::new, this::stream);
 
-  /** A submitter of which only the first instance misbehaves. */
+  /**
+   * A fake submitter. Only the first instance misbehaves, so the instances that the watchdog
+   * creates in rebuilds work.
+   */
   private final class Instance implements DeliverySubmitter {
     private final int number = instances.incrementAndGet();
 

@@ -12,7 +12,10 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Presents plain objects as ports, so that a fake has only the methods that its tests reach. */
+/**
+ * Implements the interfaces through which commands reach a chain (ports) with plain objects. A fake
+ * thus needs only the methods that its tests call.
+ */
 public final class FakePorts {
   private static final Map<Class<?>, Method[]> METHODS = new ConcurrentHashMap<>();
 

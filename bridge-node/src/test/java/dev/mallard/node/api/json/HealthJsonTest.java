@@ -11,7 +11,10 @@ import dev.mallard.stake.RsmId;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Pins a health check's JSON, which this release exchanges with nodes and commands of 0.5.0. */
+/**
+ * Tests that a health check's JSON form stays the same, because this release exchanges it with
+ * nodes and commands of release 0.5.0.
+ */
 final class HealthJsonTest {
   @Test
   void eachSeverityIsWrittenAndReadAsReleased() {

@@ -14,7 +14,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class IndexedHistoryTest {
   private static final StreamId IN = new StreamId(new RsmId(2), new RsmId(1));
 
-  /** The Inbox has accepted five entries, and has settled the first three. */
+  /**
+   * In each case the Inbox has accepted five entries, of which only the first three have an
+   * outcome.
+   */
   @ParameterizedTest
   @CsvSource({
     "3,         , true,  false",

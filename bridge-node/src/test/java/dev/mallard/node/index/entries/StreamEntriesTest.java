@@ -49,7 +49,10 @@ import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Test;
 
-/** Fills a gap of ten bundles, with one entry each, from fake peers and a fake chain. */
+/**
+ * Tests fetching ten bundles that the message index lacks, with one entry each, from fake peers and
+ * a fake chain.
+ */
 class StreamEntriesTest {
   private static final StreamId STREAM = Blocks.STREAM;
   private static final int COUNT = 10;
@@ -120,12 +123,17 @@ class StreamEntriesTest {
     }
   }
 
-  /** A chain with one delivery in each block, and one block in each page. */
+  /**
+   * A fake chain with one delivery in each block. Each request for its logs returns a single block.
+   */
   private static final class Chain implements DeliveryLog {
     private final List<Logged> logs = new ArrayList<>();
     private final List<List<OutboxEntry>> calls = new ArrayList<>();
 
-    /** The entries that each block settles. If there are any, deliveries hold only hashes. */
+    /**
+     * The entries that each block executes after their delivery, as on Algorand. If this map is not
+     * empty, the deliveries contain only their entries' hashes.
+     */
     private final Map<Long, List<OutboxEntry>> settled = new HashMap<>();
 
     private int reads;

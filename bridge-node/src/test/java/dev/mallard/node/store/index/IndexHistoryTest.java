@@ -40,7 +40,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests gaps, backfilled messages, the history setting, and facts in any order. */
+/**
+ * Tests the message index with missing ranges, with older messages that are added later, with the
+ * setting for how many messages it retains, and with updates in any order.
+ */
 class IndexHistoryTest {
   private static final BridgeAddress BRIDGE = address(50);
   private static final TransferDelay DELAY =
@@ -117,7 +120,8 @@ class IndexHistoryTest {
     reopen(20);
     long early = rowsAfterDelayedRefunds(1, 100);
     long late = rowsAfterDelayedRefunds(101, 600);
-    // A leak adds at least one row for every second message. The sweeps lag by a few rows.
+    // If pruning missed a kind of row, at least every second message would add a row. A small
+    // growth is allowed, because pruning lags by a few rows.
     assertTrue(late - early < 50, early + " rows grew to " + late);
   }
 

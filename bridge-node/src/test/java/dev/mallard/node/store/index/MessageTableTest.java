@@ -59,7 +59,11 @@ class MessageTableTest {
   private static final Bytes APPLICATION =
       Bytes.concatenate(Bytes.repeat((byte) 0, 19), Bytes.of(5));
 
-  /** The last address is a ticket of the one before it. */
+  /**
+   * The addresses in the test messages. The last two begin with the same bytes, as an Algorand
+   * sender's address and its transfer's ticket do. A ticket names the TokenBridge's record of a
+   * transfer.
+   */
   private static final List<Bytes> ADDRESSES =
       List.of(
           CONTRACT,
@@ -324,7 +328,10 @@ class MessageTableTest {
     assertEquals(List.of(new MessageIndex.Change(stream, index, index)), table.takeChanges());
   }
 
-  /** Writes rows for each message, as an earlier release does. */
+  /**
+   * Writes a bundle to the index in an earlier release's format, which has separate rows for each
+   * message.
+   */
   private void writeAsRelease(List<MessageRecord> bundle) throws StoreException {
     List<MessageRecord> messages =
         bundle.stream()

@@ -16,7 +16,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests how the stack of kept entries is read from blocks. */
+/**
+ * Tests reading, from the blocks' logs, the stack of entries that wait for a retry or a refund
+ * claim but got no storage box on Algorand.
+ */
 @Tag("AVM-5")
 final class OverflowStackTest {
   private final Map<Long, List<AppEvent>> blocks = new HashMap<>();

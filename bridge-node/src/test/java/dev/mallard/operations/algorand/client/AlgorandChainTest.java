@@ -19,7 +19,9 @@ import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.bytes.Bytes32;
 import org.junit.jupiter.api.Test;
 
-/** Tests reads of one round against a scripted algod. */
+/**
+ * Tests reading an Algorand chain's state as of a single round (block), against a scripted algod.
+ */
 final class AlgorandChainTest {
   private static final RsmId CHAIN = new RsmId(9);
   private static final String TOO_OLD = "{'message': 'the round is too old'}";

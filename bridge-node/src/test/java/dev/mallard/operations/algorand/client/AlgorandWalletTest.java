@@ -29,7 +29,7 @@ final class AlgorandWalletTest {
     return Stream.of(new Ed25519Key(secret), BridgeKey.of(SignatureSchemes.fastest(), secret));
   }
 
-  /** Its algod is never contacted. */
+  /** Returns a wallet for the key. The tests never make it contact its algod. */
   private static AlgorandWallet wallet(AccountKey key) {
     return AlgorandWallet.of(new Algod(URI.create("http://127.0.0.1:1"), ""), Bytes32.ZERO, key);
   }

@@ -21,7 +21,10 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes32;
 import org.junit.jupiter.api.Test;
 
-/** Tests which sources Algorand refuses, and how many pages it gives the others ([AVM-3]). */
+/**
+ * Tests which source chains may not be connected to Algorand, and how many pages the Inbox gets for
+ * an accepted source ([AVM-3]). A page is a storage box for 64 entries that await execution.
+ */
 final class SourceRulesTest {
   private final FakeChain source = new FakeChain(101);
   private final FakeChain algorand = new FakeChain(102);

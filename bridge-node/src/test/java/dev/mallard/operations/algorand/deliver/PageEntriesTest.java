@@ -19,12 +19,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the check of the pending entries that a node supplies. */
+/**
+ * Tests how a command verifies the entries that a node supplies, which Algorand's Inbox has
+ * accepted but not yet executed.
+ */
 @Tag("AVM-3")
 final class PageEntriesTest {
   private static final StreamId STREAM = StreamId.parse("1-2");
 
-  /** The page covers the entries 65 to 128, and a delivery from entry 61 on has created it. */
+  /**
+   * The Inbox's storage box in this test (a page) covers entries 65 to 128. The delivery that
+   * created it began earlier, at entry 61.
+   */
   @ParameterizedTest
   @ValueSource(ints = {70, 128})
   void takesOnlyTheAcceptedEntries(int count) throws IOException {

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests which applications a repeated deployment adopts, and when its groups expire. */
+/**
+ * Tests which existing Algorand applications a repeated deployment reuses, and when its transaction
+ * groups expire.
+ */
 final class ResumptionTest {
   private static final Address ADMIN = Address.ofApplication(1);
   private static final Address OTHER = Address.ofApplication(2);

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the quotes and notices that follow from a connection's state. Times are in days. */
+/**
+ * Tests the fee quotes and governance warnings that follow from the state of an Algorand chain's
+ * connection with another chain. Times are in days.
+ */
 final class ConnectionRulesTest {
   private static final long DAY = 86_400;
   private static final RsmId LOCAL = new RsmId(1);

@@ -6,7 +6,10 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Builds the state of a stream whose price has doubled from its lowest. Times are in seconds. */
+/**
+ * Builds the state that Algorand's Outbox stores for a stream, with a message price of about twice
+ * its lowest value. Times are in seconds.
+ */
 final class TestStreams {
   private TestStreams() {}
 

@@ -137,7 +137,11 @@ final class TransferRulesTest {
     expect(ORIGIN, 100);
   }
 
-  /** The programs of 0.3.0 store no end, which reads as zero. */
+  /**
+   * The confirmed end is the time until which the remote chain is known to trust this chain's
+   * validator set. The programs of release 0.3.0 do not store it, so it reads as zero, which must
+   * not count as expired.
+   */
   @ParameterizedTest
   @CsvSource({"0, false", "999, true", "1000, false"})
   void theOwnSetExpiresAfterTheConfirmedEnd(long end, boolean isPast) {
@@ -195,7 +199,7 @@ final class TransferRulesTest {
 
   @Test
   void aDelayNeedsAFreeSlot() throws IOException {
-    // The bucket was full 10 seconds ago, and drains by 1 a second.
+    // The rate limit's bucket was full 10 seconds ago, and drains by 1 a second.
     capacity = 100;
     assertEquals(5, expect(ORIGIN, 1_500, "limit").limitSeconds());
     freeSlots = 0;
@@ -205,7 +209,8 @@ final class TransferRulesTest {
 
   @Test
   void onlyALongWaitCountsTheQueueWhichRelease030Lacks() throws IOException {
-    // Both buckets have drained by 10 since their levels were stored.
+    // The rate limit's two buckets, for short and for long waits, have each drained by 10 since
+    // their levels were stored.
     capacity = 100;
     queued = Optional.of(BigInteger.valueOf(50_000));
     expect(ORIGIN, 1_000);
@@ -243,7 +248,8 @@ final class TransferRulesTest {
               sent.trust(),
               sent.cost());
         };
-    // Dust makes the quote read the source twice.
+    // This amount must be rounded down to the destination's decimals, which makes the quote read
+    // the source twice.
     expect(ORIGIN, 101, "amount-rounded");
     assertEquals(List.of(true, true), reads.stream().map(CompletableFuture::isDone).toList());
   }
@@ -278,7 +284,11 @@ final class TransferRulesTest {
     return quote;
   }
 
-  /** Pauses, notices, backlog and expiry apply to the wrapped asset's chain; a hold, to both. */
+  /**
+   * Returns a fake deployment with the test's settings. The pause, the announced validator set
+   * replacement, the backlog and the set's expiry apply only on the wrapped asset's chain. The
+   * administrator's hold on payouts applies on both chains.
+   */
   private Deployment terms(RsmId chain, RsmId remote, CompletableFuture<Boolean> destinationRead) {
     boolean isWrapped = chain.equals(OTHER);
     StreamBox stream =
@@ -367,7 +377,8 @@ final class TransferRulesTest {
 
     public Optional<Outbound> quoteSending(TransferRequest request, int accountBytes)
         throws IOException {
-      // A quote that finished with the source before it read the destination would time out here.
+      // This read of the source completes only once the destination was read. A quote that read the
+      // two chains one after the other would therefore time out here.
       IoFuture<SetTrust> trust = IoFuture.start(destinationRead.thenApply(_ -> set)::join);
       return Optional.of(
           onSending.apply(new AlgorandOutbound(route).quote(request, accountBytes, trust)));

@@ -27,7 +27,10 @@ final class StreamTermsTest {
   private static final long PRICE = 200_000;
   private static final long GAS = 600_000;
 
-  /** Plans a twentyfold price. Times are days since the first price. */
+  /**
+   * Plans the steps that raise the message price to twenty times its value. Times are days since
+   * the first price was set.
+   */
   @ParameterizedTest
   @CsvSource({
     "0, false, 0, 0, 0",

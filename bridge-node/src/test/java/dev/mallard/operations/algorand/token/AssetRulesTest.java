@@ -36,7 +36,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests how tokens fit into assets, and what is reported of assets. */
+/**
+ * Tests how a token's decimals and supply are fitted into a wrapped Algorand asset, and what
+ * commands report about assets.
+ */
 final class AssetRulesTest {
   @ParameterizedTest
   @CsvSource({

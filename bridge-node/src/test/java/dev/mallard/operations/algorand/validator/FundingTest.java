@@ -35,7 +35,9 @@ final class FundingTest {
   private static final long TARGET = 5_000_000;
   private static final TestKey NODE = TestKey.of("node");
 
-  /** Matches the msgpack field {@code lx}, in hex. */
+  /**
+   * Matches a transaction's lease, the msgpack field {@code lx}, in the transaction's hex encoding.
+   */
   private static final Pattern LEASE = Pattern.compile("a26c78c420(.{64})");
 
   private static final String STATE =

@@ -37,7 +37,10 @@ final class RegistrySnapshotTest {
   private static final RegistryRules RULES =
       new RegistryRules(1, 10, DAY, 7 * DAY, 30 * DAY, 7 * DAY, 10 * DAY, 0);
 
-  /** Returns a state with a stake of 300, a floor of 150, and 45 used of an allowance of 30. */
+  /**
+   * Returns a registry state with a total stake of 300, and a minimum total stake of 150 for an
+   * epoch to start. New bonds amount to 45, which exceeds the allowance of 30 for them.
+   */
   private static RegistryState state(long epoch, long slashed) {
     return new RegistryState(epoch, START, START, 0, 300, slashed, 150, 30, 45, START, 75, START);
   }

@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Tests that an audit's records of a route are bounded. */
+/**
+ * Tests that an audit holds only a bounded number of a token route's records, such as its transfers
+ * and payments.
+ */
 final class RouteRecordsTest {
   private static final BridgeAddress ACCOUNT = BridgeAddress.ZERO;
 

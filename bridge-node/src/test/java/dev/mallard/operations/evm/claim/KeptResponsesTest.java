@@ -14,7 +14,10 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Test;
 
-/** Tests the choice among the kept responses to a message whose log the RPC lacks. */
+/**
+ * Tests which of the responses that the Inbox stores for a retry counts as genuine, when the RPC
+ * lacks the log of the message that they respond to.
+ */
 final class KeptResponsesTest {
   private static final MessageId ID = new MessageId(StreamId.parse("1-2"), 7);
   private static final BridgeAddress BRIDGE = BridgeAddress.fromHex("0x" + "bb".repeat(20));

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The file that Safe's Transaction Builder loads. */
+/** Tests the exported file of transactions that Safe's Transaction Builder loads. */
 final class SafeBatchTest {
   private static final String SAFE = "0x" + "53".repeat(20);
 

@@ -27,7 +27,10 @@ final class RouteRequestTest {
     assertEquals(Rate.NONE, rate("0", 24));
   }
 
-  /** Returns the limit of a token with two decimals, on a route with a verifier. */
+  /**
+   * Returns the rate limit for a capacity that refills in the given hours. The token has two
+   * decimals, and its route has a verifier, an account that must confirm payouts above the limit.
+   */
   private static Rate rate(String capacity, int hours, String... accepted) throws Refusal {
     BridgeAddress account = new RsmId(9).asAddress();
     RouteRoles roles = new RouteRoles(account, Optional.empty(), Optional.of(account));

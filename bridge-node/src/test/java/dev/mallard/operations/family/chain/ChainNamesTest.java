@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Checks who knows a chain's name, and that a name changes only texts. */
+/**
+ * Tests which threads can see a chain's display name, and that the name changes only displayed
+ * texts.
+ */
 final class ChainNamesTest {
   private static final RsmId ALPHA = new RsmId(6_101);
 

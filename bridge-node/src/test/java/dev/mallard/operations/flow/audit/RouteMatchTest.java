@@ -24,7 +24,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Tests that omitted records cause no false finding, and hide no newer forgery. */
+/**
+ * Tests that the token route records which an audit omits to bound its memory cause no false
+ * finding, and hide no newer forgery.
+ */
 final class RouteMatchTest {
   private static final BridgeAddress ACCOUNT = BridgeAddress.ZERO;
   private static final Omitted NONE = Omitted.NONE;
@@ -51,7 +54,10 @@ final class RouteMatchTest {
         omitted);
   }
 
-  /** Returns the forged ones among payments for the transfers 0, 1 and 2. */
+  /**
+   * Creates payouts or refunds for the transfers 0, 1 and 2, and returns the indexes of those that
+   * the audit finds to be forged.
+   */
   private static List<Long> forged(boolean isRefund, Omitted own, Omitted peer) {
     List<Payment> payments =
         Stream.of(0L, 1L, 2L)

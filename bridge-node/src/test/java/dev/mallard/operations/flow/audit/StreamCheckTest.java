@@ -8,7 +8,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the repeated comparison of a stream with a backlog. */
+/**
+ * Tests the repeated comparison of a stream's accepted entries with the sent ones, while some sent
+ * entries are still undelivered.
+ */
 final class StreamCheckTest {
   private final FakeSnapshot source = new FakeSnapshot(1, 2);
   private final FakeSnapshot destination = new FakeSnapshot(2, 1);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the connection of two unlike chains. */
+/** Tests connecting two different kinds of chain: a fake EVM chain and a fake Algorand chain. */
 final class ConnectionTest {
   private static final Optional<BigDecimal> RATE = Optional.of(BigDecimal.TEN);
   private static final ConnectionTerms USUAL = atCoinValue(BigDecimal.TEN);

@@ -50,7 +50,10 @@ final class FakeAdministrator implements Dialog, AutoCloseable {
     Thread.ofPlatform().daemon().start(this::run);
   }
 
-  /** Continues for the given number of stops, or until the run ends. */
+  /**
+   * Lets the command run until it has passed the given number of stopping points (prompts,
+   * transactions and pauses), or has ended.
+   */
   void advance(int stops) {
     for (int stop = 0; stop < stops && end.isEmpty(); stop++) {
       mayRun.release();

@@ -95,7 +95,10 @@ public final class FakeChain {
     return new PriceBasis(price.isPresent(), price.orElse(BigInteger.ZERO), FeeShare.MOST);
   }
 
-  /** Returns the Inbox's stream. The Outbox's is read only once the Inbox has accepted an entry. */
+  /**
+   * Returns the state of an Inbox that has accepted no entry. The fake needs no state for the
+   * Outbox, because that is read only once the Inbox has accepted an entry.
+   */
   public InboxStream stream(RsmId source) {
     return InboxStream.NONE;
   }

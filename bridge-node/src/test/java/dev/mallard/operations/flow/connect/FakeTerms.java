@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** An administrator's choices for fake chains. */
 final class FakeTerms {
-  /** A limit of one whole token for each. */
+  /** Chooses the same rate limit for every token: one whole token per day. */
   static final LimitChoices LIMITS =
       tokens -> {
         Map<BridgedAsset, LimitChoice> choices = new LinkedHashMap<>();
@@ -29,7 +29,7 @@ final class FakeTerms {
 
   private FakeTerms() {}
 
-  /** Returns the terms of a person at a terminal. */
+  /** Returns the choices of an administrator who reviews the validator sets at a terminal. */
   static ConnectionTerms of(
       Optional<BigDecimal> rate, Set<BridgeAddress> excluded, boolean handsOver) {
     return new ConnectionTerms(
@@ -43,7 +43,10 @@ final class FakeTerms {
         handsOver);
   }
 
-  /** Returns the terms of a script. */
+  /**
+   * Returns the choices of a script, which reviews no validator set, and names the keys that may be
+   * validators.
+   */
   static ConnectionTerms unreviewed(BridgeAddress... admitted) {
     AdmittedKeys keys =
         new AdmittedKeys(

@@ -21,9 +21,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Enumerates the interleavings of two waiting administrators, with changes and faults between. */
+/**
+ * Tests the interleavings of two administrators who each run {@code connect --wait}, with changes
+ * to the chains and faults between their steps.
+ */
 final class WaitingConnectionTest {
-  /** More stops than a run has apart from its pauses. */
+  /**
+   * An upper bound on the prompts and transactions of one run of {@code connect}. The fake
+   * administrator stops at each of them.
+   */
   private static final int STOPS = 16;
 
   private static final BridgeAddress NEWCOMER = BridgeAddress.fromHex("0x" + "ee".repeat(20));

@@ -42,7 +42,11 @@ final class EscrowListTest {
   private static final ChainAddress OTHER = new ChainAddress(LARGE, BridgeAddress.ZERO);
   private static final List<Asset> ASSETS = List.of(new Asset(SMALL, "0", 6));
 
-  /** Holds 20 native tokens. Its quorum is 3, of which 1 is slashed. Its id is its decimals. */
+  /**
+   * A fake chain that has 20 native tokens in escrow. A certificate needs a stake of 3 tokens, of
+   * which 1 is already slashed. The chain's id also serves as its native token's number of
+   * decimals.
+   */
   record Chain(RsmId id) {
     public FamilyTraits traits() {
       return FakePorts.family(new Currency("T", (int) id.value()), TokenRules.EVM);

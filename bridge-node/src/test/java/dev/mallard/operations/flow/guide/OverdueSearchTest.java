@@ -130,7 +130,7 @@ final class OverdueSearchTest {
     }
   }
 
-  /** That message's destination. */
+  /** The destination chain of the one message that {@link Source} has sent. */
   public final class Destination {
     public RsmId id() {
       return new RsmId(2);

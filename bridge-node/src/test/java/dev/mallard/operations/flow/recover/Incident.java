@@ -23,7 +23,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Builds the facts of a recovery. It starts just after chain 2 has forged an entry on chain 1. */
+/**
+ * Builds the chain state from which the steps of a recovery from a forgery are planned. Initially,
+ * chain 1 has just accepted an entry that chain 2's validators have forged.
+ */
 public final class Incident {
   public static final Instant NOW = Instant.parse("2027-01-01T00:00:00Z");
 

@@ -25,7 +25,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
-/** Tests the registration of tokens between a chain with full decimals and one that drops ten. */
+/**
+ * Tests the registration of tokens between two chains, of which one wraps a token with all its
+ * decimals, and the other with ten fewer.
+ */
 final class TokenLinkTest {
   private static final LimitChoices UNCHOSEN =
       tokens ->

@@ -11,7 +11,10 @@ import java.util.stream.IntStream;
 
 /** Defines the sample transaction records, which commands keep since 0.4.0. */
 final class RecordsSample {
-  /** Listed by name, so that a later status does not change the sample. */
+  /**
+   * The transaction statuses in the sample. They are listed by name, so that adding a status to the
+   * enum does not change the sample.
+   */
   private static final List<Status> STATUSES =
       List.of(
           Status.SIGNED,

@@ -8,7 +8,10 @@ import dev.mallard.operations.flow.send.UrgentQueue.Ticket;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** Tests the races between the pauses of one account, whose lowest unmined nonce is 5. */
+/**
+ * Tests how concurrent transactions that pause contracts share one account's nonces. The account's
+ * lowest unmined nonce is 5.
+ */
 final class UrgentQueueTest {
   private static final long WAITS = -1;
 

@@ -12,7 +12,10 @@ import java.util.OptionalLong;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests which of a council's proposals need no person. */
+/**
+ * Tests when a council's proposal for a step of a recovery from a forgery needs no further human
+ * action, and only awaits the council's delay.
+ */
 final class RecoveryStepTest {
   private static final Instant DEADLINE = Instant.ofEpochSecond(100);
 

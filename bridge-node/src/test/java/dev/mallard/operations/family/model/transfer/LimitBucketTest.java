@@ -27,18 +27,22 @@ final class LimitBucketTest {
     assertEquals(seconds, bucket.delaySeconds(amount));
   }
 
-  /** The first bucket holds the capacity of 100, and the 36,000 that drain in an hour. */
+  /**
+   * The rate limit has two leaky buckets. The first holds up to 36,100: the capacity of 100, and
+   * the 36,000 that drain in an hour. Payouts that would wait longer enter the second bucket, the
+   * queue.
+   */
   @ParameterizedTest
   @CsvSource({
     // A lone payout waits as long as it would without a queue.
     "0, 0, 100, 0",
     "0, 0, 101, 1",
     "60, 0, 50040, 5000",
-    // Payouts that wait at most an hour pass the queue.
+    // Payouts that wait at most an hour bypass the queue.
     "0, 900000, 100, 0",
     "0, 900000, 36100, 3600",
     "1100, 900000, 35000, 3600",
-    // The others wait behind it, and count the capacity that is free.
+    // Larger payouts wait behind the queue. The first bucket's unused capacity shortens their wait.
     "0, 900000, 36101, 93601",
     "60, 900000, 50040, 95000",
     "1100, 900000, 35001, 93501",
