@@ -41,7 +41,11 @@ final class ArgumentFiles extends CommandLine {
     return super.parseArgs(words.toArray(String[]::new));
   }
 
-  /** As in picocli, {@code @@} stands for {@code @}, and an unreadable file's name stays a word. */
+  /**
+   * Adds an argument to {@code words}, or the file's words if the argument is {@code @FILE}. As in
+   * picocli, {@code @@} stands for {@code @}, and the argument is added unchanged if the file is
+   * not readable.
+   */
   private void expand(String argument, Set<String> visited, List<String> words) {
     if (argument.startsWith("@@")) {
       words.add(argument.substring(1));

@@ -124,8 +124,8 @@ public final class SendingCommand {
       options.get().use(executor);
       CommandChains.open(command, executor.earlierRuns());
       int code = body.getAsInt();
-      // The run is complete even if another account must still act, because this account has sent
-      // all that it can.
+      // Mark the run as complete even if the command will exit as unfinished because another
+      // account must still act. This account has sent all that it can.
       if (code == ExitCode.OK || options.get().isRefunded()) {
         executor.markComplete();
       }

@@ -79,9 +79,10 @@ record Alert(Finding finding, String chain, String subject) {
   }
 
   /**
-   * Returns a value that changes when an active alert must be announced again. A person must hear
-   * at once that paused payouts can be resumed, or that an audit has found a further mismatch or
-   * unknown balance. The value is empty for alerts about anything else.
+   * Returns a value that changes when an active alert must be announced again. Two changes need
+   * that, because a person must hear of them at once: paused payouts can be resumed, or an audit
+   * has found a further mismatch or unreadable token balance. For those alerts the value is a hash
+   * of the remedy, and for all others it is empty.
    */
   String revision() {
     return finding.is(AlertKind.PAUSED)

@@ -38,7 +38,10 @@ final class Alerts {
   private final Map<String, Active> active = new LinkedHashMap<>();
   private final List<Notification> queue = new ArrayList<>();
 
-  /** A copy for the REST thread, which must not wait for the disk. */
+  /**
+   * A copy of the alerts and their queue for the REST thread, which must not wait for a write to
+   * the disk.
+   */
   private volatile Saved published;
 
   /** An alert of one part of the watcher, and when it was last announced. */

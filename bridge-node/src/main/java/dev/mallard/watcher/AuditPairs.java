@@ -41,8 +41,8 @@ final class AuditPairs {
   }
 
   /**
-   * The result of one audit. It has an alert for each stream whose last accepted bundle has another
-   * sequence number than the source chain implies.
+   * The result of one audit. {@code falseBundles} has an alert for each stream whose last accepted
+   * bundle has a wrong sequence number, judging by the source chain's entries.
    */
   record Result(Pair pair, AuditReport report, List<Alert> falseBundles) {
     boolean hasVerdict() {

@@ -74,14 +74,18 @@ final class AuditWatch {
     this.lastFinished = lastComplete;
   }
 
-  /** Returns the start of the newest audit that a quorum has finished. */
+  /**
+   * Returns how recent the audits' findings are: the start time of the oldest among the newest
+   * finished audits that make up the required number of agreeing RPC endpoints.
+   */
   Optional<Instant> auditedAt() {
     return auditedAt;
   }
 
   /**
-   * Returns the latest time at or after which a quorum of the finished audits began. It is empty
-   * during an outage, because an audit's failure replaces its earlier result.
+   * Returns the start time of the n-th newest finished audit, where n is the number of audits that
+   * must agree. It is empty during an outage, because an audit's failure replaces its earlier
+   * result.
    */
   private Optional<Instant> quorumStart() {
     Stream<Instant> starts =

@@ -46,8 +46,9 @@ final class AuditedEndpoint {
   private Instant scannedAt = Instant.EPOCH;
 
   /**
-   * This chain's deployment, and the applications in the other chain's file, when {@code series}
-   * began. If either changes, the logs are scanned again.
+   * The inputs with which the current scan of the logs ({@code series}) began: this chain's
+   * deployment, and the token routes and gas pools in the other chain's file. If either changes,
+   * the logs are scanned again.
    */
   private List<Object> scannedInputs = List.of();
 

@@ -61,8 +61,8 @@ final class DeadlineWatch {
   private Optional<Instant> failingSince = Optional.empty();
 
   /**
-   * Whether the last reading has shown any recovery steps. Some steps can remain after the proof of
-   * the forgery has ended.
+   * Whether the last read of the two chains has shown any remaining steps of a recovery from a
+   * forgery. Some steps can remain even after a rewind of the Inbox has undone the forgery.
    */
   private boolean isRecovering;
 

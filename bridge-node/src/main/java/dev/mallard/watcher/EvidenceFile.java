@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Stores the proof of a forgery in a file. It adds the forged delivery with its signatures, which
- * it fetches before the destination's endpoints prune it.
+ * Stores the proof of a forgery in a file. It also fetches the forged delivery with its signatures
+ * and adds that to the file, before the destination's RPC endpoints can prune it.
  */
 final class EvidenceFile {
   private static final Duration TIMEOUT = Duration.ofMinutes(10);

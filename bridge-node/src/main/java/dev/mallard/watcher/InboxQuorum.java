@@ -43,8 +43,9 @@ final class InboxQuorum {
   private final Poller<Member, ChainView.Observation> poller;
 
   /**
-   * Reads each endpoint's finalized block, which checks of the reverse stream's entries need. An
-   * endpoint that cannot serve it is thus noticed even while that stream is idle.
+   * Reads each RPC endpoint's finalized block. The watcher needs that block to check the entries
+   * that this chain sends on the reverse stream. Reading it here reveals an endpoint that cannot
+   * serve it, even while the reverse stream is idle.
    */
   private final Poller<Member, Long> finality;
 
@@ -179,7 +180,10 @@ final class InboxQuorum {
     return current.size() >= context.quorum();
   }
 
-  /** Says what the source's endpoints have returned for an unverified position. */
+  /**
+   * Describes what each of the source's RPC endpoints has returned for the first Inbox position
+   * that is not yet verified. Returns an empty string if there is no such position.
+   */
   String describeResponses() {
     return current.stream()
         .flatMap(one -> one.track().unverified().stream().map(one.member().source::describe))
@@ -352,8 +356,9 @@ final class InboxQuorum {
   }
 
   /**
-   * Returns whether an endpoint shows old history: it is syncing, or has stalled at a position that
-   * a quorum has passed with genuine entries.
+   * Returns whether an RPC endpoint shows outdated state. That is so if it is still syncing, or if
+   * it has stalled while a quorum of endpoints shows newer blocks, with at least as many entries
+   * verified as genuine.
    */
   private boolean isStale(Current one) {
     Duration ageMax = context.settings().headAgeMax();

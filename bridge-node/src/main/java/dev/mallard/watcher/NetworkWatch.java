@@ -112,7 +112,7 @@ final class NetworkWatch {
       }
     }
 
-    /** Returns the other chains with which no connection is watched. */
+    /** Returns the watcher's other chains that have no watched connection with this chain. */
     Stream<Member> unpaired() {
       return members.stream()
           .filter(other -> !other.equals(this) && !connections.contains(inboxes(this, other)));
@@ -362,7 +362,8 @@ final class NetworkWatch {
     String failures = FAILURES_OWNER + "-" + member.chain.id();
     member.links.ifPresent(
         links -> context.report(OWNER + "-" + member.chain.id(), findings(member, links)));
-    // If all of the chain's connections are watched, their streams report the outage.
+    // Alert only if this chain could still have an undiscovered connection. If it has a watched
+    // connection with every other chain, the watches of those streams report the outage.
     boolean isBlind =
         member.links.isEmpty()
             && member.unpaired().findAny().isPresent()

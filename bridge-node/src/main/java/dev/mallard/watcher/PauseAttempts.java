@@ -43,7 +43,10 @@ final class PauseAttempts {
     this(context, stream.id().destination(), stream.destination().size(), stream.guardian());
   }
 
-  /** Creates the attempts to pause a token route's payouts from one source chain. */
+  /**
+   * Creates an instance that pauses a token route's payouts from one source chain, rather than the
+   * TokenBridge's.
+   */
   PauseAttempts(WatchContext context, RsmId chain, WatchedRoute route) {
     this(context, chain, route.destination().size(), route.key().map(Guardian.class::cast));
   }

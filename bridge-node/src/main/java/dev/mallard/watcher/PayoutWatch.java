@@ -122,7 +122,10 @@ final class PayoutWatch {
     return state.suspect();
   }
 
-  /** Returns whether a quorum has listed a suspect payout in requests that began after a time. */
+  /**
+   * Returns whether a quorum of RPC endpoints has listed a payout that is not known to be genuine,
+   * in requests that began after the given time.
+   */
   boolean hasSuspectsSince(Instant time) {
     return agreed(
             listings.results().stream()
@@ -133,8 +136,9 @@ final class PayoutWatch {
   }
 
   /**
-   * Returns whether the payouts of a stream in doubt could not be listed for the whole grace
-   * period. This may happen after an attacker has created very many payouts.
+   * Returns whether the payouts could not be listed for the whole grace period, while the Inbox
+   * held forged or uncheckable entries. This may happen after an attacker has created very many
+   * payouts.
    */
   boolean isUnknown() {
     return context.hasPassed(context.settings().grace(), lastKnown);

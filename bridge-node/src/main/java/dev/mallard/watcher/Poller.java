@@ -37,7 +37,10 @@ final class Poller<E, T> {
   private final List<Slot> slots;
   private final List<CompletableFuture<?>> justStarted = new ArrayList<>();
 
-  /** The value of a task that began at {@code started}, or else why there is none. */
+  /**
+   * The result of one endpoint's task, which began at {@code started}: its value, or else its
+   * error.
+   */
   record Result<E, T>(E endpoint, Instant started, Optional<T> value, String error) {}
 
   /**
@@ -70,7 +73,10 @@ final class Poller<E, T> {
     return slots.stream().allMatch(slot -> slot.running.isDone());
   }
 
-  /** Returns whether each endpoint has timed out, or is among the given ones and is idle. */
+  /**
+   * Returns whether no further result is worth waiting for: every endpoint has either timed out, or
+   * has its index in {@code endpoints} and has finished its task.
+   */
   boolean isSettled(Set<Integer> endpoints) {
     return IntStream.range(0, slots.size())
         .allMatch(i ->

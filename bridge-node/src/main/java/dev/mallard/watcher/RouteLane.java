@@ -30,7 +30,8 @@ final class RouteLane {
   static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   /**
-   * How long a request stays open for slower endpoints, even if a quorum has already decided it.
+   * How long a request waits for slower RPC endpoints, even if enough endpoints have already agreed
+   * on the result.
    */
   private static final Duration LINGER = Duration.ofSeconds(2);
 
@@ -74,7 +75,10 @@ final class RouteLane {
       asked.clear();
     }
 
-    /** Returns the responses once they decide the request, or no further one is expected. */
+    /**
+     * Sends the request to the idle endpoints that have not received it. Returns the responses once
+     * they satisfy {@code isDecided} or no further response is expected, and empty until then.
+     */
     Optional<List<T>> poll(IoFunction<E, T> request, Predicate<List<T>> isDecided) {
       long current = number;
       for (int i = 0; i < size; i++) {

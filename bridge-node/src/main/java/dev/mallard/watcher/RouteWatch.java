@@ -209,7 +209,7 @@ final class RouteWatch {
     }
   }
 
-  /** Has the payouts of all entries after this one checked against the source again. */
+  /** Makes the watcher check again the payouts of the entries with an index above this. */
   void doubtAfter(long entry) {
     backlog.doubtAfter(entry);
   }
@@ -224,8 +224,8 @@ final class RouteWatch {
       handedOverAt = context.now();
     }
     wasRead = true;
-    // A link ends only when the route hands its token to a successor. Both facts stay set once
-    // seen, so that lagging endpoints cannot undo them.
+    // The route stays connected to the source until it hands its token to a successor contract.
+    // Both the connection and the successor are remembered, so lagging endpoints cannot undo them.
     successor = successor.or(() -> next);
     isLinked = successor.isEmpty() && (isLinked || shows(seen, RouteView.State::isLinked));
     namesOutbox |= shows(seen, RouteView.State::namesOutbox);
@@ -259,8 +259,8 @@ final class RouteWatch {
   }
 
   /**
-   * Returns whether this watcher is the verifier and has a genuine payout to confirm. Only the
-   * recheck of the stream's entries or the daily {@link Allowance} can still delay that payout.
+   * Returns whether a genuine payout awaits this watcher's confirmation, with no forgery proven. A
+   * second check of the stream's entries, or the daily {@link Allowance}, can still delay it.
    */
   boolean wantsToConfirm() {
     return isVerifier() && backlog.hasConfirmable() && proven().isEmpty();
@@ -394,8 +394,8 @@ final class RouteWatch {
     if (batch.isEmpty()) {
       return;
     }
-    // Switch endpoints after a failure, and also for a resend: an endpoint may have reported a
-    // success for a confirmation that no quorum shows.
+    // Switch RPC endpoints after a failure, and also when a confirmation is sent again: the last
+    // endpoint may have reported a success that the other endpoints do not show.
     if (hasFailed || batch.stream().anyMatch(one -> one.sentAt().isAfter(Instant.EPOCH))) {
       endpoint = (endpoint + 1) % route.destination().size();
     }

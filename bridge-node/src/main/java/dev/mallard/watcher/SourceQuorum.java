@@ -36,8 +36,9 @@ final class SourceQuorum {
     Duration margin = context.settings().clockMargin();
     Map<Sighting, Instant> sentBy = new LinkedHashMap<>();
     for (Sighting sighting : sightings) {
-      // The source's lack of an entry counts as a forgery only after the clock margin has passed on
-      // the watcher's own clock, whatever the source's timestamps say.
+      // An entry that the source lacks may just not be finalized yet. So count it as forged only
+      // once the allowed clock difference has also passed on the watcher's own clock, whatever the
+      // source's timestamps say.
       sentBy.put(
           sighting,
           context.hasPassed(margin, sighting.seenAt()) ? sighting.sentBy(margin) : Instant.MAX);
@@ -51,7 +52,10 @@ final class SourceQuorum {
     all.forEach(one -> one.results = one.poller.results());
   }
 
-  /** A failure for one position must not hide the results for the others. */
+  /**
+   * Checks each Inbox position through one of the source's RPC endpoints. It throws only if all
+   * checks fail, so that one failure does not hide the other results.
+   */
   private static Map<Sighting, SourceCheck.Result> check(
       ChainView source, Map<Sighting, Instant> sentBy) throws IOException {
     Map<Sighting, SourceCheck.Result> found = new HashMap<>();

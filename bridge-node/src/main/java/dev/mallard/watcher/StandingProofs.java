@@ -35,8 +35,8 @@ final class StandingProofs {
   private final Set<String> rewound = new HashSet<>();
 
   /**
-   * Evidence files that the stored list of proofs lacks, because release 0.4.0 had resolved their
-   * alerts.
+   * The evidence files in the data folder that are missing from the stored list of proofs. Release
+   * 0.4.0 left such files behind when it resolved a forgery's alert.
    */
   private final List<EvidenceFile> unlisted = new ArrayList<>();
 

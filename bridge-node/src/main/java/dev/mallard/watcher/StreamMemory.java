@@ -37,7 +37,10 @@ final class StreamMemory {
             : new Saved(hadReadBothChains(context.store(), stream.id()), Optional.empty());
   }
 
-  /** Infers {@link #hasReadBothChains} from the files of release 0.4.0, which did not record it. */
+  /**
+   * Returns whether the files of release 0.4.0 show that the watcher had read both chains. That
+   * release did not record this fact, so it is inferred from the state of both streams.
+   */
   private static boolean hadReadBothChains(WatchStore store, StreamId stream) throws IOException {
     List<StreamWatch.Saved> both =
         List.of(

@@ -38,7 +38,10 @@ final class StreamWatch {
    */
   private static final Duration RECENT_EXPIRY = Duration.ofDays(1);
 
-  /** How long the reason for a further pause must last, so that no single response causes one. */
+  /**
+   * After an earlier pause, how long the reason for another pause must persist before the watcher
+   * acts. This keeps a single faulty RPC response from causing a pause.
+   */
   private static final Duration CONFIRMATION_TIME = Duration.ofSeconds(20);
 
   private final WatchContext context;
@@ -77,7 +80,8 @@ final class StreamWatch {
   private Instant lastPaused;
 
   /**
-   * When the watcher last could not see the Inbox, had not started, or had never read the source.
+   * The last time at which the watcher could not check the stream: it could not read the Inbox, had
+   * not started, or had never read the source.
    */
   private Instant lastBlind;
 
@@ -204,8 +208,9 @@ final class StreamWatch {
                 lastBeforeRecovery,
                 wasPaused));
     context.report(name, alerts(needsPause));
-    // On Algorand the administrator can hold payouts without a pause. So prolong also when the
-    // TokenBridge refuses a needed pause because its last one is too recent.
+    // On Algorand, the administrator's call that prolongs a pause also stops payouts when no pause
+    // is running. So use it too when the TokenBridge refuses a needed pause because its last pause
+    // is too recent.
     deadlines.prolong(
         (needsPause && pauses.isCoolingDown())
             || neededPauseEnd
@@ -239,8 +244,9 @@ final class StreamWatch {
   }
 
   /**
-   * Lets a token route's watch pause or confirm. A route is paused for the same reasons as the
-   * TokenBridge, but its own waiting payouts decide whether a suspect one is nearly due.
+   * Lets a token route's watch pause the route or confirm its payouts. A route is paused for the
+   * same reasons as the TokenBridge. One reason is that an unverified payout is nearly due, and for
+   * that only the route's own payouts count.
    */
   private void act(RouteWatch route, long prefix) {
     route.act(
@@ -304,8 +310,9 @@ final class StreamWatch {
         && !context.hasPassed(CONFIRMATION_TIME, lastProtected)) {
       return false;
     }
-    // Pausing the Inbox also restarts the 30 pause-free days that a recovery needs. So fall back to
-    // it only if that prevents new forged payouts.
+    // A recovery from a forgery needs 30 days without a pause, and pausing the Inbox restarts that
+    // period too. So pause the Inbox in place of the TokenBridge only if that prevents new forged
+    // payouts.
     pauses.pause(
         witnesses.endpoints(),
         stream.hasInboxSwitch() && !inbox.isInboxPaused() && witnesses.allowsNewPayouts());

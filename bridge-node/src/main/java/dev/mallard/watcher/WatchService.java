@@ -76,7 +76,7 @@ public final class WatchService implements AutoCloseable {
         Math.max(threads.getMaximumPoolSize(), threadsMax(chainCount, routeCount)));
   }
 
-  /** Where a watcher keeps its state and reports. */
+  /** The watcher's data folder, the settings of its REST server, and the webhook for its alerts. */
   public record Outputs(Path folder, NodeConfig.Api api, Optional<Receiver> webhook) {}
 
   /** Starts watching. An unreachable chain is an alert, not a failure. */

@@ -75,8 +75,9 @@ final class WatchStore implements AutoCloseable {
               + (" give the file of its deployment on " + String.join(" and ", missing))
               + ", or choose another --data-dir");
     }
-    // Without a file of their own, the connections are inferred from the identity's Inboxes. If the
-    // new identity implies other ones, store the connections before replacing it.
+    // A folder without a connections file is assumed to hold the connections that the Inboxes in
+    // its identity file imply. If the new identity would imply other connections, write the
+    // connections file before replacing the identity.
     if (!connections.equals(Connections.impliedBy(own.inboxes()))) {
       replace(Connections.FILE, connections);
     }

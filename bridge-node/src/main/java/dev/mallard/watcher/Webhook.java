@@ -24,8 +24,8 @@ final class Webhook {
   private static final Duration LIFETIME = Duration.ofHours(1);
 
   /**
-   * How long the test alert fires: twice the time for which Alertmanager holds back a group's new
-   * alert by default.
+   * How long the test alert fires. By default Alertmanager can delay a new alert of an existing
+   * group by five minutes, and this is twice that time.
    */
   private static final Duration TEST_LIFETIME = Duration.ofMinutes(10);
 

@@ -266,7 +266,10 @@ public final class ConnectCommand extends BaseCommand {
     };
   }
 
-  /** A dialog on the command's terminal, which follows {@code --yes} and {@code --dry-run}. */
+  /**
+   * Shows the connection's progress and plans on the command's terminal, and executes the plans as
+   * {@code --yes} and {@code --dry-run} direct.
+   */
   record CommandDialog(TransactionOptions options) implements Dialog {
     @Override
     public void println(String line) {

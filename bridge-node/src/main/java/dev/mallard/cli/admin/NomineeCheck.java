@@ -36,7 +36,9 @@ public final class NomineeCheck extends CommandSupport {
   }
 
   /**
-   * Like {@link #verify}, for a role that only its holder can pass on, such as a route's issuer.
+   * Fails unless the chain shows that an account could act as an administrator, or the user has
+   * given {@code --allow-unverified}, which yields a warning. Use it for a role that only its
+   * holder can pass on, such as a token route's issuer.
    */
   public Optional<String> verifyOwner(
       ChainDescriptor file, String role, String address, Nominee nominee) throws IOException {

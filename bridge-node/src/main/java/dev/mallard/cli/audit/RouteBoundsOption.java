@@ -18,8 +18,9 @@ public final class RouteBoundsOption extends CommandSupport {
   private @Nullable String typed;
 
   /**
-   * Returns how many of a route's records a watcher checks. The bounds must be finite, because any
-   * sender could otherwise grow the watcher's heap and requests at will.
+   * Returns how many of a token route's transfers, payouts and other records a watcher checks. The
+   * bounds must be finite, because any sender could otherwise grow the watcher's heap and requests
+   * at will.
    */
   public RouteBounds watcherBounds() {
     RouteBounds chosen = bounds();

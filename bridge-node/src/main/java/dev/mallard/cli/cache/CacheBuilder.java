@@ -22,9 +22,10 @@ public final class CacheBuilder {
   private CacheBuilder() {}
 
   /**
-   * Takes a folder for jars, an output folder and the names of lists, and writes {@code NAME.aot}
-   * for each name. Names joined by a plus sign share a cache. A JVM that uses a cache must replace
-   * each jar on its class path with the first folder's jar of the same name, if there is one.
+   * Builds the caches for this JVM's class path. The arguments are a folder for rewritten copies of
+   * jars, an output folder, and the names of class lists. It writes {@code NAME.aot} for each name,
+   * and names joined by a plus sign share a cache. A JVM that uses a cache must have the rewritten
+   * copies on its class path in place of the original jars.
    */
   public static void main(String[] args) throws IOException, InterruptedException {
     List<String> classPath =
@@ -33,7 +34,11 @@ public final class CacheBuilder {
         build(classPath, Path.of(args[0]), Path.of(args[1]), List.of(args).subList(2, args.length));
   }
 
-  /** Like {@link #main}, for any class path. Returns the class path that goes with the caches. */
+  /**
+   * Builds the named ahead-of-time caches for the class path {@code original}. Returns the class
+   * path that a JVM needs to use them, in which some jars are replaced by cacheable copies in the
+   * folder {@code jars}.
+   */
   public static List<String> build(
       List<String> original, Path jars, Path output, List<String> names)
       throws IOException, InterruptedException {

@@ -38,7 +38,10 @@ public final class ClassList {
   /** The JVM's lines for method handle shapes, which name no class of ours. */
   private final Set<String> invokers = new TreeSet<>();
 
-  /** Adds lines in the format of {@link #lines}. */
+  /**
+   * Adds the lines of a stored class list, each of which names a class and its methods, or a method
+   * handle shape.
+   */
   void add(List<String> lines) {
     for (String line : lines) {
       if (line.startsWith(INVOKER)) {

@@ -34,8 +34,8 @@ record PeerChecks(PeerProbe probe, SetupStage stage) {
    */
   record Target(String name, RsmId rsm, Optional<BridgeAddress> key, Optional<Endpoint> endpoint) {
     /**
-     * Adds the peer's chain to a check's title if the peer is known only by a configured address,
-     * and so has no key that names it.
+     * Adds the peer's chain to the title of a check's result, if the peer is known only by a
+     * configured network address. Other peers are identified by their bridge keys.
      */
     Finding complete(Finding row) {
       return key.isEmpty() ? row.about(rsm) : row;

@@ -202,8 +202,9 @@ public final class MessageLifecycle {
 
     reports.forEach((node, json) -> {
       Optional<Unknown> reported = new ReportedMessage(json).gap();
-      // The source's report of the receipt wins over a destination node's report that the response
-      // failed, because that node learns of a retry only after the next request.
+      // Ignore a destination node's report that the sending contract failed to handle the response,
+      // if a source node reports the receipt. The destination's report may be outdated, because
+      // that node learns of a retry only after the next request.
       boolean isSuperseded = isReceiptKnown && json.has("untakenAnswer") && !hasReceipt(json);
       if (isSuperseded || !isInformed.test(json) || (isKnown && reported.isPresent())) {
         lifecycle.addHistory(node, json);
@@ -324,8 +325,9 @@ public final class MessageLifecycle {
   }
 
   /**
-   * Returns whether the source has already paid the refund, or holds it as a delayed payout, so
-   * that {@code mallard claim} is not needed.
+   * Returns whether the nodes report that the transfer's refund was paid or is delayed, or report
+   * another result of a request for that refund. The user then needs no hint to run {@code mallard
+   * claim}.
    */
   public boolean hasRefund() {
     MessageVerdict verdict = verdict();

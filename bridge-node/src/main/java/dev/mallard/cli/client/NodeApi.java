@@ -82,7 +82,10 @@ public final class NodeApi implements BundleSource {
     this(url, new HttpEndpoint(URI.create(url), TIMEOUT, RESPONSE_BYTES_MAX));
   }
 
-  /** Creates a client whose timeout also bounds the wait for a busy node. */
+  /**
+   * Creates a client with the given timeout. The timeout also limits how long a request is retried
+   * while the node reports that it is busy.
+   */
   public NodeApi(String url, Duration timeout) {
     this(url, new HttpEndpoint(URI.create(url), timeout, RESPONSE_BYTES_MAX), timeout);
   }

@@ -75,8 +75,9 @@ public final class BridgeOptions extends CommandSupport implements ChainName.Dir
   }
 
   /**
-   * Like {@link #chains()}, for a command whose options can name a source and a destination. It
-   * fails if either is not an EVM chain.
+   * Returns the EVM chains, of which there must be at least two, for a command whose options can
+   * name a source and a destination. It fails if either option names a chain that is not an EVM
+   * chain.
    */
   public List<ChainFile> chains(@Nullable Long from, @Nullable Long to) throws IOException {
     requireEvm(from);
@@ -84,7 +85,10 @@ public final class BridgeOptions extends CommandSupport implements ChainName.Dir
     return from != null && to != null ? twoOrMore() : chains();
   }
 
-  /** Returns the chains that a command for EVM chains leaves out. */
+  /**
+   * Returns the non-EVM chains among the chain files, which a command that supports only EVM chains
+   * leaves out.
+   */
   public List<ChainDescriptor> skipped() throws IOException {
     return findDescriptors().stream()
         .filter(chain -> !chain.family().equals(ChainDescriptor.DEFAULT_FAMILY))
@@ -204,7 +208,10 @@ public final class BridgeOptions extends CommandSupport implements ChainName.Dir
     return first.rpc().equals(first.publicRpc()) && TokenUrl.token(copy.rpc()).isPresent();
   }
 
-  /** Returns the EVM chains among {@link #findDescriptors}. */
+  /**
+   * Returns the EVM chains whose files are given with {@code --chain}, or else are in the folder.
+   * The result may be empty.
+   */
   public List<ChainFile> findChains() throws IOException {
     return ChainFile.among(findDescriptors());
   }

@@ -38,7 +38,8 @@ public final class ChainName implements ITypeConverter<Long> {
 
   /**
    * Returns the id that the text gives, or that of the only chain with this name, ignoring case.
-   * Every chain also has the name "chain ID", so that no other chain can be selected by it.
+   * The name "chain 5" always matches the chain with id 5, so another chain cannot take its place
+   * by adopting that name.
    *
    * @throws IllegalArgumentException if the name is unknown or ambiguous
    */

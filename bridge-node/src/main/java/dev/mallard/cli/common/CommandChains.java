@@ -15,8 +15,9 @@ public final class CommandChains {
   private CommandChains() {}
 
   /**
-   * Sets up the chains of a command that sends transactions, before it runs. They finish the
-   * pending transactions of earlier runs when an account is opened.
+   * Sets up the chain connections of a command that sends transactions, before the command runs.
+   * When the command opens an account, they first finish that account's pending transactions from
+   * earlier runs.
    */
   public static void open(CommandLine command, EarlierRuns earlier) {
     close(command);

@@ -43,7 +43,10 @@ public final class ConfigOptions extends CommandSupport {
     return report(read());
   }
 
-  /** Like {@link #load}, but prints no warnings and applies nothing to the process. */
+  /**
+   * Reads the configuration without printing its warnings, and without applying its HTTP settings
+   * to the process. If it is invalid, prints all errors and returns empty.
+   */
   public Optional<NodeConfig> loadQuietly() {
     ConfigResult reading = read();
     return reading instanceof ConfigResult.Valid valid
@@ -51,7 +54,10 @@ public final class ConfigOptions extends CommandSupport {
         : report(reading);
   }
 
-  /** Returns the data folder. If even that cannot be read, prints all errors and returns empty. */
+  /**
+   * Returns the node's data folder, even if other settings are invalid. If the folder cannot be
+   * determined, prints all configuration errors and returns empty.
+   */
   public Optional<Path> dataFolder() {
     return ConfigFile.dataFolder(file, System.getenv(), flags)
         .or(() -> loadQuietly().map(NodeConfig::dataFolder));
@@ -78,7 +84,10 @@ public final class ConfigOptions extends CommandSupport {
     return read(file, flags);
   }
 
-  /** Like {@link #read()}, for a command that locates the file itself. */
+  /**
+   * Reads and validates the given configuration file, including the chain files that it names. It
+   * is for a command that locates the file itself.
+   */
   public static ConfigResult read(Path file, Map<String, String> flags) {
     ConfigResult reading = ConfigFile.read(file, System.getenv(), flags);
     List<Mistake> errors =
@@ -97,7 +106,11 @@ public final class ConfigOptions extends CommandSupport {
     return report(this, file, reading);
   }
 
-  /** Like {@link #report(ConfigResult)}, for a command that locates the file itself. */
+  /**
+   * Prints a configuration's warnings or errors. If it is valid, applies its certificate
+   * authorities and {@code [http]} table to the process, and returns it. It is for a command that
+   * locates the file itself.
+   */
   public static Optional<NodeConfig> report(
       CommandSupport command, Path file, ConfigResult reading) {
     return switch (reading) {

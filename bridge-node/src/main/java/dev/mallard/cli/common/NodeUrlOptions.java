@@ -52,7 +52,10 @@ public final class NodeUrlOptions extends CommandSupport {
     return nodesWithChains(folder).stream().map(Node::api).toList();
   }
 
-  /** Like {@link #nodes}, by the name of each node's folder or else by its URL. */
+  /**
+   * Returns a REST client for each selected node, keyed by the name of the node's folder or else by
+   * its URL.
+   */
   public Map<String, NodeApi> nodesByName(Path folder) throws IOException {
     if (urls.isEmpty()) {
       return configured.nodes(folder);
@@ -62,7 +65,10 @@ public final class NodeUrlOptions extends CommandSupport {
     return named;
   }
 
-  /** Like {@link #nodes}, but also returns the settings from their configuration files. */
+  /**
+   * Returns a REST client for each selected node, with the settings of the node's chain if it was
+   * found through its configuration file.
+   */
   List<Node> nodesWithChains(Path folder) throws IOException {
     List<Node> nodes = new ArrayList<>();
     if (urls.isEmpty()) {

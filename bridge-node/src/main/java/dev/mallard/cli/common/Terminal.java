@@ -11,7 +11,10 @@ public interface Terminal {
    */
   Optional<String> ask(String prompt);
 
-  /** Like {@link #ask}, but does not echo the input. */
+  /**
+   * Prints a prompt and returns the line that the user types, without echoing it; empty if there is
+   * no terminal or its input has ended.
+   */
   Optional<String> askSecret(String prompt);
 
   /** Returns the terminal of this process. */

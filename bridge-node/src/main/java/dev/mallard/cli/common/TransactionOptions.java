@@ -231,12 +231,15 @@ public final class TransactionOptions extends CommandSupport {
     return Optional.ofNullable(account.keystore);
   }
 
-  /** Like {@link #openAccount()}, for a command that acts only on EVM chains. */
+  /** Opens the account that the options select, and fails unless it has an EVM address. */
   public AccountKey open() throws IOException {
     return open(Optional.empty());
   }
 
-  /** Like {@link #open()}, with a keystore to use if the options name no signer. */
+  /**
+   * Opens the account that the options select, or the default keystore if they name no signer. It
+   * fails unless the account has an EVM address.
+   */
   public AccountKey open(Optional<Path> defaultKeystore) throws IOException {
     AccountKey key = openAccount(defaultKeystore);
     BridgeAddress _ = key.evmAddress();
@@ -254,7 +257,10 @@ public final class TransactionOptions extends CommandSupport {
     return openAccount(Optional.empty());
   }
 
-  /** Like {@link #openAccount()}, with a keystore to use if the options name no signer. */
+  /**
+   * Opens the account that the options select, for any kind of chain. It uses the default keystore
+   * if they name no signer.
+   */
   public AccountKey openAccount(Optional<Path> defaultKeystore) throws IOException {
     return account.open(defaultKeystore);
   }

@@ -191,8 +191,8 @@ public final class CouncilCommand extends CommandGroup {
       throws IOException {
     List<String> what = withChainId(words, at);
     if (options.isExporting()) {
-      // Opening the account detects whether a call that an earlier run exported has executed. That
-      // must come first, because the checks of a new call may refuse it by now.
+      // First open the account, which detects whether a call that an earlier run exported has
+      // executed. If it has, the checks below could refuse the same call as a new proposal.
       var _ = openChains().open(at.descriptor()).as(options.openAccount());
       if (options.executor().hasEnded()) {
         return ExitCode.of(options.executor().ending());

@@ -131,7 +131,10 @@ final class PauseOptions extends CommandSupport {
     return options.executor().exportedFile().isPresent() ? ExitCode.UNFINISHED : ExitCode.OK;
   }
 
-  /** Leaves out the chains on which a change would affect more contracts than the user named. */
+  /**
+   * Leaves out, with a warning, the chains that cannot pause the contracts named by {@code
+   * --contract} separately, because one switch controls all their contracts.
+   */
   private List<ChainDescriptor> withChosenSwitches(List<ChainDescriptor> files) {
     if (parts.isEmpty()) {
       return files;

@@ -81,7 +81,7 @@ final class RecoveryRound {
   private boolean hasUnfinishedPlan;
 
   /**
-   * What the user has allowed.
+   * The key and the choices that the user has given for the recovery.
    *
    * @param nodes supply the bundles of the reverse stream
    * @param consents the irreversible steps that the user has confirmed, or will be asked to confirm
@@ -185,8 +185,8 @@ final class RecoveryRound {
   }
 
   /**
-   * With {@code --export}, warns of the steps that any account can take, and skips them. This comes
-   * first, because the first exported step ends the command.
+   * With {@code --export}, warns of the recovery steps that need no role, and skips them. This runs
+   * before any other step is taken, because the command ends as soon as it has exported a step.
    */
   private void skipStepsOfAnyAccount(Route route) {
     try {

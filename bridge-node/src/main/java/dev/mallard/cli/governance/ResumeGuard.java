@@ -88,7 +88,10 @@ public final class ResumeGuard extends CommandSupport {
     new Check(chain, remote, Target.APPLICATION, List.copyOf(files)).run(Optional.empty());
   }
 
-  /** Like {@link #checkApplication}, for a token route, in which forged payouts can wait. */
+  /**
+   * Fails unless it is safe for a token route to resume paying for a remote chain's messages. The
+   * check also covers the payouts that wait in the route, which may be forged.
+   */
   public void checkRoute(
       Deployment chain, RoutePort route, RsmId remote, List<? extends ChainDescriptor> files)
       throws IOException {

@@ -44,7 +44,10 @@ final class UnattendedRecovery {
     this.interval = interval;
   }
 
-  /** Returns true if every chain could be read, and the key can prolong a pause on none. */
+  /**
+   * Returns true if every chain could be read, and each shows that the key lacks the role to
+   * prolong its pauses.
+   */
   boolean prolongsNothing(List<Route> routes) throws InterruptedException {
     Stream<ChainFile> files =
         routes.stream().flatMap(route -> Stream.of(route.destination(), route.source())).distinct();

@@ -126,7 +126,11 @@ record GatewayOutcome(Optional<String> failure, Optional<String> error) {
     return new Fields(failure.map(reason -> new Failure(reason, retry(id))), error);
   }
 
-  /** Returns a {@code --json} report whose status is the application's, and not the Inbox's. */
+  /**
+   * Returns a message's {@code --json} report with its status corrected for the application behind
+   * the gateway: failed if that application has failed, and unknown instead of delivered if the
+   * gateway could not be read.
+   */
   Object withStatus(Object report) {
     if (equals(NONE)) {
       return report;

@@ -153,7 +153,10 @@ record MessageLookup(
     return found(lifecycle.lines(), lifecycle.summary(), gateway, settlement(lifecycle));
   }
 
-  /** Like {@link #fromChains}, but only warns of an error, so that the nodes' report is shown. */
+  /**
+   * Reads the message's status from both chains. After an error it only warns and returns empty, so
+   * that the nodes' report is still shown.
+   */
   private Optional<Report> tryChains() {
     try {
       return fromChains();

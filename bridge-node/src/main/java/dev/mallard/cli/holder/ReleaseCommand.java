@@ -166,7 +166,8 @@ public final class ReleaseCommand extends BaseCommand {
   }
 
   /**
-   * Returns the chains on which the argument names exactly one payout that the account could take.
+   * Returns the chains on which a payout could be redirected to the given account. The command's
+   * argument must name exactly one payout there, and the account must be of that kind of chain.
    */
   private List<ChainDescriptor> redirecting(List<ChainDescriptor> files, AccountAddress account) {
     if (number.isPresent()) {

@@ -53,8 +53,8 @@ public final class RetryCommand extends BaseCommand {
     doubts.forEach(doubt -> warn(doubt.text()));
     for (ChainDescriptor file : ends) {
       if (options.isExporting() && Families.of(file).accountOf(key).isPresent()) {
-        // Opening the account detects whether a retry that an earlier run exported has executed.
-        // That must come first, because the checks of a new retry may refuse it by now.
+        // First open the account, which detects whether a retry that an earlier run exported has
+        // executed. If it has, the checks below could refuse to retry the same message.
         var _ = chains.planner(file.id());
       }
     }

@@ -86,7 +86,10 @@ record TransferPreparation(
     return Optional.of(plans);
   }
 
-  /** Returns the plan that only buys a named amount of gas, or empty if that is refused. */
+  /**
+   * Returns the plan that buys the requested amount of the destination's native token without a
+   * transfer, or empty if a check refuses the purchase.
+   */
   Optional<List<Plan>> planGas(Payer payer, GasOrder order, AccountAddress recipient)
       throws IOException {
     Optional<ContractCall> purchase = runForGas(order, recipient);
@@ -194,7 +197,8 @@ record TransferPreparation(
   }
 
   /**
-   * Returns the purchase of a named amount of gas without a transfer, or empty if it is refused.
+   * Checks a purchase of the destination's native token without a transfer, and prints the
+   * findings. Returns the contract call that buys it, or empty if a finding refuses it.
    */
   private Optional<ContractCall> runForGas(GasOrder order, AccountAddress recipient)
       throws IOException {

@@ -252,7 +252,10 @@ record TransferToken(
     return Optional.empty();
   }
 
-  /** Keeps the routes whose token on the source has a symbol, or that are listed under it. */
+  /**
+   * Returns those of the token routes that match a symbol, either by their token on the source
+   * chain or by the symbol under which the route as a whole is listed.
+   */
   private List<RoutePair> withSymbol(String symbol, List<RoutePair> routes) throws IOException {
     if (routes.isEmpty()) {
       return routes;
@@ -305,8 +308,8 @@ record TransferToken(
   }
 
   /**
-   * Drops each closed route whose tokens an open route also carries, as the route that has replaced
-   * it does.
+   * Returns the token routes without those that were replaced. A route counts as replaced if it is
+   * closed, and an open route carries the same tokens.
    */
   private static <T> List<T> withoutReplaced(
       List<T> routes, Predicate<T> isOpen, Function<T, ?> tokens) {

@@ -75,8 +75,9 @@ final class TransferTracker {
   }
 
   /**
-   * Like {@link #track}, for the purchase of gas that {@link #findPurchase} has found. With {@code
-   * --wait}, it returns false if that purchase's message could not be read.
+   * Reports the purchase of gas that an earlier run has sent and, with {@code --wait}, waits for
+   * it. When waiting, it returns false if the purchase did not arrive, or its message could not be
+   * read.
    */
   boolean trackEarlierPurchase(ChainDescriptor source) throws IOException {
     return track(source) && !(wait && purchases.isEmpty());

@@ -244,8 +244,8 @@ public final class LedgerCommand extends CommandGroup {
   }
 
   /**
-   * The risk that {@code unshare} requires the user to accept: a mirror's copy becomes writable
-   * although it may be incomplete.
+   * The risk that {@code unshare} requires the user to accept: the etcd cluster that replicates
+   * another becomes writable, although its data may be incomplete.
    */
   enum UnshareRisk {
     UNPROMOTED_COPY;

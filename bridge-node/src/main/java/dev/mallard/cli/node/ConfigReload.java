@@ -70,8 +70,8 @@ final class ConfigReload {
     try {
       options.replaceHttpSettings(present.config());
     } catch (IOException unreadable) {
-      // The unreadable file is one that a flag names. It has then also kept the new settings from
-      // being applied, so there is nothing to restore.
+      // The unreadable file is one that a command-line flag names. The same error has therefore
+      // kept the new HTTP settings from being applied, so there is nothing to restore.
       LOG.debug("kept the HTTP settings: {}", unreadable.getMessage());
     }
   }

@@ -62,7 +62,10 @@ final class ChainOptions extends CommandSupport {
     return chains().file(new RsmId(id)).id();
   }
 
-  /** Returns the chain that a part of an option's value names. */
+  /**
+   * Returns the id of the chain that {@code text} gives by name or id, such as the CHAIN in an
+   * option's value {@code CHAIN=VALUE}. An unknown name is a usage error.
+   */
   RsmId named(String option, String text) throws IOException {
     try {
       return known(ChainName.resolve(text, bridge.findDescriptors()));

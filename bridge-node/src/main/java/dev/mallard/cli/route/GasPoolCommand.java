@@ -92,8 +92,9 @@ public final class GasPoolCommand extends CommandGroup {
     RsmId destination = sale.destination(pools.files());
     PoolEnd pool = pools.own(sale.source(pools.files()));
     requireLink(pool, destination);
-    // Require an existing sale in this direction. Two pools are connected both ways, so swapping
-    // --from and --to would otherwise open the opposite sale.
+    // Require that this pool already sells the destination's native token. Two pools are connected
+    // in both directions, so a user who swapped --from and --to would otherwise start a sale in the
+    // opposite direction.
     BigInteger present =
         pool.offer(destination)
             .orElseThrow(() ->

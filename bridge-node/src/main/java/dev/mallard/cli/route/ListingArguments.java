@@ -52,7 +52,10 @@ final class ListingArguments extends CommandSupport {
     return files;
   }
 
-  /** Returns the chains on which the address may be. */
+  /**
+   * Returns the chains on which to look for the contract's address: the chain that {@code --at}
+   * names, or else all.
+   */
   List<ChainFile> candidates() throws IOException {
     return at == null ? files.chains().files() : List.of(files.chains().file(files.known(at)));
   }

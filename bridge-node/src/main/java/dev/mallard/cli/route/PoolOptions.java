@@ -86,9 +86,9 @@ final class PoolOptions extends CommandSupport {
   }
 
   /**
-   * Like {@link #select}, for a command that pays into the pool. Unless {@code --pool} names the
-   * pool, this account must have been its first sponsor, because an earlier sponsor may have
-   * connected it to other contracts.
+   * Returns the only selected gas pool on a chain, for a command that pays into the pool. Unless
+   * {@code --pool} names the pool, this account must have been its first sponsor, because an
+   * earlier sponsor may have connected it to other contracts.
    */
   PoolEnd selectProven(RsmId chain) throws IOException {
     PoolEnd pool = select(chain);

@@ -38,8 +38,9 @@ final class RoleChecks {
   }
 
   /**
-   * Returns the instructions that make a watcher guard and verify a route. A watcher ignores a
-   * route that its chain files do not list.
+   * Returns the instructions for running a watcher that pauses a token route on a forgery, and
+   * confirms its genuine payouts. They include adding the route to the watcher's chain files,
+   * because a watcher ignores all other routes.
    */
   static List<String> watcherSteps(LinkedRoute route, Map<RsmId, RouteRoles> roles) {
     String allowance =

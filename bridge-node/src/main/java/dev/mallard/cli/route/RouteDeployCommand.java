@@ -63,9 +63,10 @@ import picocli.CommandLine.Option;
     })
 final class RouteDeployCommand extends BaseCommand {
   /**
-   * The most batches of transactions that a set-up needs, each planned after the one before: one
-   * corrects a wrong lock, one links the chains, one links a contract of release 0.5.0, and one
-   * opens the links.
+   * The most batches of transactions that setting up a token route needs, each planned after the
+   * one before. In order, they correct a contract's wrong record of which chain locks the token,
+   * connect the contracts to each other, connect a contract of release 0.5.0, and open the
+   * connections for transfers.
    */
   private static final int ROUNDS_MAX = 4;
 
@@ -202,8 +203,9 @@ final class RouteDeployCommand extends BaseCommand {
         list(end.id(), end.address());
       }
     }
-    // Remember the issuers from every batch of plans. Only the first batch funds the guardian and
-    // the verifier, so later ones omit what other issuers still have to pay.
+    // Collect the issuers that have work to do from every batch of plans, not only the last. Only
+    // the first batch plans the funding of the route's guardian and verifier accounts, so later
+    // batches omit an issuer that has only that left to do.
     Map<RsmId, BridgeAddress> turns = new LinkedHashMap<>();
     plans.keySet().forEach(end -> turns.put(end.id(), end.roles().issuer()));
     int code = ExitCode.OK;
@@ -242,8 +244,8 @@ final class RouteDeployCommand extends BaseCommand {
   private boolean describe(RouteSetup setup, LinkedRoute route, BridgeAddress account)
       throws IOException {
     boolean isLone = route.ends().size() + route.unread().size() < 2;
-    // Also check the contracts for closed links, because no plan covers a link to a chain whose
-    // file is missing.
+    // Also read from the contracts which of the route's connections between chains are still
+    // closed, because no plan covers a connection to a chain whose file is missing.
     Set<RsmId> closed = new HashSet<>();
     setup.remainingLinks(route).forEach(link -> closed.add(link.source()));
     route.ends().stream()

@@ -133,7 +133,10 @@ final class RouteOptions extends CommandSupport {
     return ends;
   }
 
-  /** Fails if none of the selected contracts is linked with the chain that an option names. */
+  /**
+   * Fails if none of the token route's selected contracts is connected to the remote chain that an
+   * option names.
+   */
   void requireLink(String option, @Nullable Long remote) throws IOException {
     require(at == null || !at.equals(remote), "--at and " + option + " name the same chain");
     if (route().ends().stream()

@@ -137,7 +137,10 @@ public final class ConfigUpdate {
     set(option, section + ".", key, root -> root.get(section));
   }
 
-  /** Like {@link #adopt}, but keeps the file's number if that is higher than the generated one. */
+  /**
+   * Copies a numeric key of a section from the generated configuration into the file, unless the
+   * file's number is already at least as high.
+   */
   public void raise(String option, String section, String key) throws IOException {
     if (!(table(parse(text), section).get(key) instanceof Long present)
         || present < table(wanted, section).getLong(key, () -> 0)) {
@@ -145,7 +148,10 @@ public final class ConfigUpdate {
     }
   }
 
-  /** Like {@link #adopt}, but adds the section if the file lacks it. */
+  /**
+   * Copies one key of a section from the generated configuration into the file, and adds the
+   * section if the file lacks it.
+   */
   public void adoptOptional(String option, String section, String key) throws IOException {
     if (!parse(text).contains(section)) {
       text += "\n[" + section + "]\n";

@@ -68,7 +68,10 @@ public final class NodeFolder {
     return Files.exists(folder.resolve(BRIDGE_KEY));
   }
 
-  /** Like {@link #makeKey}, without decrypting the key. */
+  /**
+   * Generates the bridge keystore and its password file, unless the folder already has a keystore.
+   * It does not decrypt the key.
+   */
   public void createKey(SignatureScheme scheme, int work) throws IOException {
     Files.createDirectories(folder);
     Path password = folder.resolve(BRIDGE_PASSWORD);
@@ -254,8 +257,9 @@ public final class NodeFolder {
   }
 
   /**
-   * Like {@link #writeChain}, but keeps the source's text, and thus its fingerprint, unless the
-   * source is a pipe, has changed, or holds a private RPC URL.
+   * Copies a chain file into the folder unless it exists there. The copy has the source's exact
+   * text, and thus its fingerprint, unless the source is a pipe, has changed, or holds a private
+   * RPC URL.
    */
   public void copyChain(ChainDescriptor chain, Path source) throws IOException {
     Path copy = folder.resolve(nameOf(chain));
@@ -376,7 +380,10 @@ public final class NodeFolder {
     }
   }
 
-  /** Like {@link #updatePrivateRpc}, but keeps an existing private RPC file. */
+  /**
+   * Saves a private RPC URL beside the folder's copy of a chain file with the same public content,
+   * unless that copy already has a private RPC file.
+   */
   public void addPrivateRpc(ChainDescriptor chain) throws IOException {
     if (Files.notExists(PrivateRpcFile.beside(folder.resolve(nameOf(chain))).path())) {
       updatePrivateRpc(chain);

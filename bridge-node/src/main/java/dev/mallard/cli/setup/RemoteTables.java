@@ -106,7 +106,10 @@ public final class RemoteTables {
     return text.endsWith("\n") ? text : text + "\n";
   }
 
-  /** Returns one text for each match, in which only that match is replaced. */
+  /**
+   * Returns one variant of the configuration's text for each match of the pattern, in which only
+   * that match is replaced.
+   */
   private Stream<String> replacing(Pattern pattern, String replacement) {
     return pattern
         .matcher(text)

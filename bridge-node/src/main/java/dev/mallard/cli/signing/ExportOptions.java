@@ -16,7 +16,7 @@ public final class ExportOptions {
   public static final List<String> NAMES =
       List.of(EXPORT, "--first-round", "--valid-rounds", "--discard");
 
-  /** Algorand's limit. */
+  /** The most rounds (blocks) for which Algorand lets a transaction stay valid. */
   private static final int VALID_ROUNDS_MAX = 1_000;
 
   @Option(

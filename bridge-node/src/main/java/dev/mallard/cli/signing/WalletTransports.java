@@ -54,7 +54,10 @@ final class WalletTransports {
 
   private WalletTransports() {}
 
-  /** A wallet's HTTP server. The CAs of RPC endpoints are not trusted for it. */
+  /**
+   * The transport to a wallet's HTTP server. The private certificate authorities that are
+   * configured for RPC endpoints are not trusted for this server.
+   */
   record Http(HttpEndpoint endpoint) implements WalletRpc.Transport {
     Http(URI url, Optional<CaFile> ca) {
       this(

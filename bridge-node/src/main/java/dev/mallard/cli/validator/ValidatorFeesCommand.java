@@ -152,7 +152,10 @@ final class ValidatorFeesCommand extends BaseCommand {
     return json.render(statement.report());
   }
 
-  /** Refuses {@code --to-epoch} if no chain keeps earlier epochs, and warns if only some do. */
+  /**
+   * Refuses {@code --to-epoch} if no chain records the fees of earlier epochs separately. If only
+   * some chains do, it warns that the option has no effect on the others.
+   */
   private void checkToEpoch(List<NodeChain> chains) {
     List<NodeChain> without =
         chains.stream()

@@ -32,7 +32,10 @@ final class WatchRpcs extends CommandSupport {
               + " two endpoints, or if the chains' majorities differ).")
   private @Nullable Integer quorum;
 
-  /** Returns the quorum for these chains, and fails unless each has enough endpoints. */
+  /**
+   * Returns how many of a chain's RPC endpoints must agree, and fails unless each of these chains
+   * has enough endpoints.
+   */
   int quorum(List<ChainDescriptor> chains) {
     require(quorum == null || quorum >= 1, "--rpc-quorum must be at least 1");
     List<Integer> counts = chains.stream().map(chain -> endpoints(chain, chains).size()).toList();

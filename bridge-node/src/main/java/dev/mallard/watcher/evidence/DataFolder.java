@@ -57,12 +57,15 @@ public record DataFolder(Path root) {
     abstract String toHex();
   }
 
-  /** Returns the name of a chain's Inbox in an {@link Identity}. */
+  /**
+   * Returns the text that identifies a chain's Inbox in the folder's files: the chain's id, a colon
+   * and the Inbox's address.
+   */
   public static String inboxOf(ChainDescriptor chain) {
     return chain.id() + ":" + chain.inbox().toHex();
   }
 
-  /** Returns the id of the chain in a name that {@link #inboxOf} has returned. */
+  /** Returns the chain's id from an Inbox's name of the form {@code CHAIN:ADDRESS}. */
   public static String chainOf(String inbox) {
     return inbox.split(":", 2)[0];
   }

@@ -64,7 +64,11 @@ public record Proof(Instant provenAt, long block, List<Finding> findings) {
             || destination.history().replacementsAtLastRewind(source) > then.replacements());
   }
 
-  /** Returns false if the Inbox's state alone shows that {@link #isRewound} is false. */
+  /**
+   * Returns whether a rewind of the Inbox may have undone this forgery, judging only by the Inbox's
+   * present state: its validator set was replaced since, and no rewind is in progress. {@link
+   * #isRewound} gives the definite result.
+   */
   public boolean mayBeRewound(InboxTrust now) {
     InboxTrust then = trust();
     return !now.isRewinding()
@@ -73,8 +77,9 @@ public record Proof(Instant provenAt, long block, List<Finding> findings) {
   }
 
   /**
-   * Returns whether a sighting shows the same stream position as this proof, and the Inbox's
-   * validator set was not replaced between the two.
+   * Returns whether this proof also shows another observation of the Inbox to be forged. That is so
+   * if both have the same stream position, and the Inbox's validator set was not replaced between
+   * them.
    */
   public boolean refutes(Sighting other) {
     return findings.stream()

@@ -16,7 +16,8 @@ public record Sighting(
     StreamPosition accepted, long block, Instant blockTime, InboxTrust trust, Instant seenAt) {
   /**
    * Returns the time after which every finalized source block has these entries, if they are
-   * genuine. The destination's clock counts too, in case the watcher's is slow.
+   * genuine. It adds the margin to the later of the block's timestamp and the watcher's own time,
+   * in case the watcher's clock is slow.
    */
   public Instant sentBy(Duration clockMargin) {
     return (blockTime.isAfter(seenAt) ? blockTime : seenAt).plus(clockMargin);

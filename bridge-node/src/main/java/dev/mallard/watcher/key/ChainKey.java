@@ -54,7 +54,10 @@ public final class ChainKey {
    */
   private static final Duration PAUSE_RETRY_TIME = Duration.ofMinutes(1);
 
-  /** Bounds how often a pause is tried again at once after other pauses have taken its place. */
+  /**
+   * The most immediate attempts to send one pause, when other pauses of this key keep taking its
+   * nonce.
+   */
   private static final int PAUSE_RUNS_MAX = 8;
 
   private final UrgentQueue pauses = new UrgentQueue(InstantSource.system());
@@ -238,7 +241,10 @@ public final class ChainKey {
     mayHaveRouteTransaction &= !isMined;
   }
 
-  /** Returns this key as the administrator of the payouts from a chain. */
+  /**
+   * Returns an object that uses this key, as the chain's administrator, to prolong the pause of the
+   * payouts from a remote chain.
+   */
   public Administrator asAdministrator(RsmId remote) {
     return endpoint -> {
       try (Chains chains = new Chains(Access.COMMAND)) {

@@ -36,12 +36,15 @@ public record RouteKey(
   private static final long PAUSE_RESERVE_GAS = 1_000_000;
 
   /**
-   * A token route's pauses must leave the funds for this much gas, to pause the TokenBridge. An
-   * issuer that keeps resuming its route could otherwise empty the account.
+   * The gas that is set aside for pausing the TokenBridge. The watcher pauses a token route only if
+   * the funds for this much gas remain afterwards. An issuer that keeps resuming its route could
+   * otherwise make the watcher spend its whole balance on pauses.
    */
   private static final long TOKEN_BRIDGE_RESERVE_GAS = 250_000;
 
-  /** About the gas of a full batch of confirmations. */
+  /**
+   * The approximate gas of one transaction that confirms a full batch of a token route's payouts.
+   */
   private static final long READY_GAS = 1_000_000;
 
   @Override

@@ -159,7 +159,8 @@ public final class Allowance {
    * @param prefix how many of the stream's entries are verified
    */
   public List<Tracked> admit(PayoutBacklog backlog, long prefix, Instant now) {
-    // After a restart, the newest payouts are read first, and must not overtake the older ones.
+    // After a restart, the newest payouts are read first. Wait until the older waiting payouts are
+    // read too, so that newer payouts cannot use up the allowance ahead of them.
     if (state.nextId() > 0 && !backlog.hasReadFrom(state.nextId())) {
       return List.of();
     }
@@ -274,7 +275,11 @@ public final class Allowance {
     return Amounts.format(units, unit.decimals().orElse(0));
   }
 
-  /** Returns false while the last {@link #admit} could not tell whether a payout is delayed. */
+  /**
+   * Returns whether it is known if a payout waits for the daily allowance. It is unknown if the
+   * last {@link #admit} had no payout to charge, although some may be unread or not yet ready for
+   * confirmation.
+   */
   public boolean isDecided() {
     return isDecided;
   }
@@ -285,9 +290,10 @@ public final class Allowance {
   }
 
   /**
-   * Says which payout the allowance delays, if any.
+   * Describes the first payout that waits for the daily allowance, if there is one.
    *
-   * @param graceStart a payout seen after this time may still wait for the first read of the supply
+   * @param graceStart while the token's supply, and thus the allowance, is unknown, a payout that
+   *     was first seen after this time is not reported
    */
   public Optional<String> describeDelay(Instant graceStart, Instant now) {
     if (daily.signum() == 0) {

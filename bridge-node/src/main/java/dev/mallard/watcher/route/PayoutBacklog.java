@@ -74,8 +74,8 @@ public final class PayoutBacklog {
   private Instant reviewedAt = Instant.EPOCH;
 
   /**
-   * The highest payout id that is not new any more. It is negative until the route's count of
-   * payouts is known.
+   * The highest payout id that does not count as new; higher ids are read first. It is negative
+   * until the route's count of payouts is known.
    */
   private long top = -1;
 
@@ -97,8 +97,9 @@ public final class PayoutBacklog {
   private Instant sweptAt = Instant.EPOCH;
 
   /**
-   * Whether a payout was dropped for lack of memory since the last sweep began. {@code hadLost}
-   * says the same of the time before, until that sweep ends.
+   * Whether a payout was dropped for lack of memory since the last sweep through all ids began.
+   * {@code hadLost} tells whether a payout may have been missing before that sweep, and stays set
+   * until the sweep ends.
    */
   private boolean hasLost;
 
@@ -327,8 +328,9 @@ public final class PayoutBacklog {
                 before.seenAt(),
                 before.sentAt()));
     if (tracked.size() > TRACKED_MAX) {
-      // Evict the payouts that can be confirmed last, and among them the newest, so that a flood of
-      // payouts cannot keep older ones from being confirmed.
+      // Evict a payout that cannot be confirmed at present, if there is such a payout, and
+      // otherwise the newest. A flood of payouts thus cannot keep older payouts from being
+      // confirmed.
       Tracked evicted =
           Stream.<Predicate<Tracked>>of(Tracked::isSettled, one -> !one.isConfirmable())
               .flatMap(isEvictable -> tracked.values().stream().filter(isEvictable))
@@ -371,8 +373,8 @@ public final class PayoutBacklog {
   }
 
   /**
-   * Returns the payouts to confirm that the stream's first {@code entries} entries have caused,
-   * oldest first.
+   * Returns the genuine payouts whose confirmation is due to be sent, oldest first. It includes
+   * only payouts that were caused by the stream's first {@code entries} entries.
    */
   List<Tracked> confirmable(long entries, Instant now) {
     return all().stream()
@@ -386,7 +388,10 @@ public final class PayoutBacklog {
     return tracked.values().stream().anyMatch(Tracked::isConfirmable);
   }
 
-  /** Returns the id of the oldest genuine payout that awaits the verifier, or else the next id. */
+  /**
+   * Returns the id of the oldest genuine payout that awaits the watcher's confirmation. If there is
+   * none, returns the lowest id that still counts as new.
+   */
   long oldestConfirmable() {
     return tracked.values().stream()
         .filter(one -> one.verdict().wasGenuine() && one.payout().awaitsVerifier())
@@ -407,8 +412,8 @@ public final class PayoutBacklog {
   }
 
   /**
-   * Has the payouts of all entries after this one checked against the source again, because those
-   * entries may be replaced.
+   * Marks the payouts that were caused by entries with a higher index than {@code entry}, so that
+   * they are checked against the source again. Those entries may be replaced by others.
    */
   public void doubtAfter(long entry) {
     tracked.replaceAll((_, one) ->

@@ -88,8 +88,9 @@ public interface RouteView {
   Funds funds() throws IOException;
 
   /**
-   * Returns the top-up that a route which pays in the native token needs, if any. It skips {@link
-   * RoutePort#topUp}, which reads logs, if the route's balance covers {@code payable}.
+   * Returns the payment that a token route needs if it pays out the native token, and holds too
+   * little of it for the waiting refunds and payouts. If the route's balance covers {@code
+   * payable}, it returns empty without calling {@link RoutePort#topUp}, which reads logs.
    */
   Optional<ReserveTopUp> topUp(BigInteger payable) throws IOException;
 

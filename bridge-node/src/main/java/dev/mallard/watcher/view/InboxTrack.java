@@ -74,7 +74,10 @@ public final class InboxTrack {
     uncheckedSince = uncheckedSince.or(() -> Optional.of(now));
   }
 
-  /** Moves past the positions that the source has confirmed, or will never be able to decide. */
+  /**
+   * Applies the source's verdicts on the unverified stream positions. It stops tracking a position
+   * that the source has confirmed, or that it will never be able to confirm or refute.
+   */
   public void apply(Function<Sighting, SourceCheck.Outcome> outcomes) {
     if (oldest.isEmpty() || newest.isEmpty()) {
       return;

@@ -13,8 +13,9 @@ import java.util.Optional;
 /** A fact that one chain's contracts show about their connection with another chain. */
 public record Link(BigInteger remote, Fact fact) {
   /**
-   * The kinds of fact. Several can hold at once, so endpoints at different blocks still agree on
-   * the fact that became true first.
+   * The kinds of fact about a connection. Several can hold at once, and a later fact does not
+   * replace an earlier one. RPC endpoints at different blocks therefore still agree on the earlier
+   * fact.
    */
   public enum Fact {
     /**

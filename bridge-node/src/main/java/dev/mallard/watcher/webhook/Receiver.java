@@ -9,7 +9,10 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The service behind a webhook's URL. Its name and its failures hold no secret. */
+/**
+ * The service behind a webhook's URL. Neither its {@link #name} nor its error messages contain a
+ * secret.
+ */
 public final class Receiver {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final int RESPONSE_BYTES_MAX = 1 << 20;

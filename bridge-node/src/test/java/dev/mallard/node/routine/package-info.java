@@ -1,4 +1,4 @@
-/** Tests of routine work. */
+/** Tests of the transactions that a node sends by itself: payout releases and price votes. */
 @NullMarked
 package dev.mallard.node.routine;
 
