@@ -18,7 +18,10 @@ public final class Chains implements AutoCloseable {
   private final Map<ChainDescriptor, Slot> slots = new ConcurrentHashMap<>();
   private volatile boolean isClosed;
 
-  /** Creates chains whose accounts have no records, for code that executes no plan. */
+  /**
+   * Creates the chains of a caller that sends no transaction. Opening an account on them does not
+   * look for the transactions of earlier runs.
+   */
   public Chains(Access access) {
     this(access, EarlierRuns.NONE);
   }

@@ -53,8 +53,9 @@ public interface Deployment extends AutoCloseable {
   RolePort roles() throws IOException;
 
   /**
-   * Returns the token routes that the chain file lists, without a request. No other contract may be
-   * presented as a route: any contract can copy a route's messages and events.
+   * Returns the token routes that the chain file lists, without a request. A token route is an
+   * issuer's own contract for moving its token between chains. Only listed contracts may be
+   * presented as routes, because any contract can copy a route's messages and events.
    */
   default List<RoutePort> routes() {
     return List.of();
@@ -68,7 +69,10 @@ public interface Deployment extends AutoCloseable {
     throw new IllegalArgumentException(label() + " has no token routes");
   }
 
-  /** Returns the gas pools that the chain file lists, without a request. */
+  /**
+   * Returns the gas pools that the chain file lists, without a request. A gas pool is a contract
+   * that sells another chain's native token.
+   */
   default List<GasPoolPort> gasPools() {
     return List.of();
   }
@@ -89,12 +93,16 @@ public interface Deployment extends AutoCloseable {
     return Optional.of(pin(remote, Snapshot.Scope.TOKENS));
   }
 
-  /** Like {@link #pin}, for only the streams at the newest finalized block. */
+  /**
+   * Returns a snapshot that is fixed at the newest finalized block. It covers only the streams to
+   * and from a remote chain, and not the tokens.
+   */
   Snapshot pinFinalized(RsmId remote) throws IOException;
 
   /**
-   * Returns the planner of a key. All plans of one key share one wallet. A key without an account
-   * on this chain has no role, and its plans fail with the reason.
+   * Returns the object that plans a key's transactions on this chain. All plans of one key share
+   * one wallet. If the key has no account on this chain, it holds no role such as administrator,
+   * and its plans fail with the reason.
    */
   Planner as(AccountKey key) throws IOException;
 
@@ -125,8 +133,9 @@ public interface Deployment extends AutoCloseable {
   void requireUsable(Consumer<String> warnings) throws IOException;
 
   /**
-   * Prepares the deployment for use after a long wait: verifies the endpoint again, and forgets the
-   * endpoint's limits and all nonces. Planners that were obtained earlier must no longer be used.
+   * Prepares the deployment for use after a long wait: verifies the RPC endpoint again, and forgets
+   * what it has learned of the endpoint's limits, and all cached nonces. Planners that were
+   * obtained earlier must no longer be used.
    */
   void refresh() throws IOException;
 
@@ -134,8 +143,9 @@ public interface Deployment extends AutoCloseable {
   void close();
 
   /**
-   * Polls the governance state of the connections with the given chains, for display. While nothing
-   * is pending, a change without an event may show some minutes late.
+   * Polls the pending administrative changes, pauses and similar warnings of the connections with
+   * the given chains, for display. While nothing is pending, a change that emits no event may show
+   * some minutes late.
    */
   Governance governance(List<RsmId> remotes) throws IOException;
 

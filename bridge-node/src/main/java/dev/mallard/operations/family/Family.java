@@ -68,8 +68,8 @@ public interface Family {
   }
 
   /**
-   * Like {@link #accountOf}, but empty unless the key can sign for that account now. It opens the
-   * chain only if accounts can change their keys.
+   * Returns the account that a key acts as, but only if the key can sign for that account now. It
+   * opens the chain only in a family whose accounts can change their signing keys.
    */
   default Optional<AccountAddress> controlledAccount(
       Chains chains, ChainDescriptor file, AccountKey key) throws IOException {
@@ -116,32 +116,38 @@ public interface Family {
   }
 
   /**
-   * The names of the records in a TokenBridge that stores each transfer ([AVM-6]). The name of an
-   * outgoing transfer's record is called its ticket, and the transfer carries it in the place of
-   * its refund address. Such a TokenBridge has at most one delayed payout for each transfer.
+   * How a TokenBridge that stores a record of each transfer derives the keys of these records
+   * ([AVM-6]). The key of an outgoing transfer's record is called its ticket, and the transfer
+   * carries it in the place of its refund address. Such a TokenBridge has at most one delayed
+   * payout for each transfer.
    */
   @FunctionalInterface
   interface TicketScheme {
-    /** Returns the name of an incoming transfer's delayed payout. */
+    /** Returns the key under which the TokenBridge stores an incoming transfer's delayed payout. */
     BridgeAddress ofPayout(MessageId incoming);
   }
 
   /**
-   * Returns how the TokenBridge names its records of transfers. It is empty if the TokenBridge
-   * keeps no such records, and identifies its delayed payouts by numbers.
+   * Returns how the TokenBridge derives the keys under which it stores its records of transfers. It
+   * is empty if the TokenBridge keeps no such records, and identifies its delayed payouts by
+   * numbers.
    */
   default Optional<TicketScheme> tickets() {
     return Optional.empty();
   }
 
-  /** Returns whether a text has a form that {@link History#transfers} can look up. */
+  /**
+   * Returns whether a text has the form of a transaction id, or of another reference by which
+   * {@link History#transfers} can find a transfer.
+   */
   default boolean isTransferReference(String text) {
     return text.matches("(?i)0x[0-9a-f]{64}") || traits().notation().parseHash(text).isPresent();
   }
 
   /**
-   * Checks that a number or a transfer's ID can name exactly one payout of the TokenBridge. If not,
-   * returns the rest of a sentence that begins with the chain's name.
+   * Checks that a user has identified a delayed payout in the way that this family's TokenBridge
+   * does: by its number, or by its transfer's ID. If not, returns an error text to append to the
+   * chain's name, such as "names a payout by its number".
    */
   default Optional<String> payoutNameError(String name) {
     return MessageId.parse(name).map(_ -> "names a payout by its number");

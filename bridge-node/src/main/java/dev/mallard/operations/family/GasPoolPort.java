@@ -36,8 +36,8 @@ public interface GasPoolPort {
   long arrivalGas(RsmId destination) throws IOException;
 
   /**
-   * Returns whether the pool's sponsor cannot raise the {@link #arrivalGas}, as in a pool of
-   * release 0.5.0.
+   * Returns whether the pool's sponsor, the account that funds and manages it, cannot raise the gas
+   * with which purchases are executed on the destination. That is so in a pool of release 0.5.0.
    */
   boolean hasFixedArrivalGas() throws IOException;
 

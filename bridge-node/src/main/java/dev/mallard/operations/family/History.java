@@ -31,7 +31,10 @@ import java.util.function.BiPredicate;
 
 /** Reads the logs and past blocks of a {@link Deployment}. */
 public interface History {
-  /** Returns the Outbox's accumulator after an earlier entry, if the chain's node still has it. */
+  /**
+   * Returns the Outbox's accumulator, its running hash of a stream's entries, as it was after
+   * {@code count} entries. Returns empty if the chain's node has pruned that entry.
+   */
   Optional<Hash32> accumulatorAt(RsmId destination, long count) throws IOException;
 
   /**
@@ -65,7 +68,10 @@ public interface History {
     throw new IOException("token routes need two EVM chains");
   }
 
-  /** Finds the delivery that took the Inbox to a position, if the chain's node still has it. */
+  /**
+   * Finds the delivery after which the Inbox had the entry count and running hash of {@code end},
+   * if the chain's node still has that transaction.
+   */
   Optional<RawDelivery> delivery(RsmId source, StreamPosition end) throws IOException;
 
   /**
@@ -78,10 +84,10 @@ public interface History {
   }
 
   /**
-   * Counts the refunds that were caused by forged transfers from this chain to {@code destination},
-   * and that wait on this chain or are in flight to it. Once the destination's Inbox is rewound,
-   * the genuine transfer would be paid in addition to such a refund. The count is zero if the
-   * stream cannot be rewound.
+   * Counts the refunds of forged transfers from this chain to {@code destination} that wait on this
+   * chain or are in flight to it. They matter because recovery sets the destination's Inbox back,
+   * and then delivers the genuine transfer with the same index, which would be paid in addition to
+   * the refund. The count is zero if that Inbox cannot be set back.
    */
   default int provokedRefunds(Deployment destination) throws IOException {
     return 0;
@@ -94,7 +100,11 @@ public interface History {
    */
   Lookup<ChainLocation> departure(MessageId id, Optional<Instant> near) throws IOException;
 
-  /** Finds the outcome of an incoming message. It uses {@code near} as {@link #departure} does. */
+  /**
+   * Finds the outcome of an incoming message.
+   *
+   * @param near where a chain without a log index begins its search; by default its newest block
+   */
   Lookup<Arrival> arrival(MessageId id, Optional<Instant> near) throws IOException;
 
   /** Returns whether no reorg can replace the block that the chain has at this height. */
@@ -111,9 +121,10 @@ public interface History {
   }
 
   /**
-   * The result of the application behind the ERC-7786 gateway.
+   * The result of the application contract to which the ERC-7786 gateway has forwarded a message.
    *
-   * @param failure present while the gateway stores the message
+   * @param failure the application's revert; present while the gateway stores the message for a
+   *     retry
    * @param isFinal whether the application has run in a finalized block
    */
   record GatewayResult(Optional<GatewayFailure> failure, boolean isFinal) {}
@@ -131,9 +142,10 @@ public interface History {
   DeliveryCosts deliveryCosts(RsmId source, int deliveriesMax, long blocks) throws IOException;
 
   /**
-   * Finds the transfers that a transaction id names, or a ticket: the name of a TokenBridge's
-   * record of a transfer. If the chain has no such record, the result's {@link Lookup#obstacle}
-   * says why the search may miss a transfer, and what to give instead.
+   * Finds the transfers that a reference identifies. The reference is a transaction id, or the key
+   * under which a TokenBridge stores its record of a transfer (a ticket). If the chain has no such
+   * record, the result's {@link Lookup#obstacle} says why the search may miss a transfer, and what
+   * to give instead.
    */
   Lookup<List<SentTransfer>> transfers(String reference) throws IOException;
 
@@ -149,9 +161,9 @@ public interface History {
   PayoutStatus payout(MessageId id, ChainLocation executed) throws IOException;
 
   /**
-   * Like {@link #payout}, but in the form that the message index stores; empty if the chain does
-   * not show the payout. Only families whose Inbox can be rewound after a forgery support this
-   * method.
+   * Returns the state of an incoming transfer's payout, in the form that the message index stores;
+   * empty if the chain does not show the payout. Only families whose Inbox can be set back after a
+   * forgery support this method.
    */
   default Optional<TransferDelay> payoutRecord(MessageId id, Hash32 executedIn) throws IOException {
     return Optional.empty();
@@ -169,7 +181,10 @@ public interface History {
    */
   Optional<MessageDetails> sendingDetails(MessageId id, Hash32 sentIn) throws IOException;
 
-  /** Adds the details that this chain shows of a message to it. */
+  /**
+   * Returns the details of an incoming message: those in {@code sent}, which its source has shown,
+   * together with those that this chain shows of its delivery.
+   */
   MessageDetails deliveryDetails(MessageId id, MessageDetails sent, Optional<Hash32> deliveredIn)
       throws IOException;
 
@@ -180,7 +195,10 @@ public interface History {
    */
   EntryLog entries(StreamId stream);
 
-  /** Returns the deliveries from a chain; empty unless the blocks hold their entries. */
+  /**
+   * Returns a reader of the past deliveries from a chain. It is empty unless this chain's
+   * transactions hold the delivered entries.
+   */
   default Optional<DeliveryLog> deliveries(RsmId source) throws IOException {
     return Optional.empty();
   }

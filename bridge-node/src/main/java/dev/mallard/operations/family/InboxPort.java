@@ -31,14 +31,18 @@ public interface InboxPort {
   Optional<TrustedSet> trustedSet(RsmId source) throws IOException;
 
   /**
-   * Returns what makes a chain unsafe as a source of this one, apart from its {@link SourceLimits}.
+   * Returns the findings that make it unsafe for this chain to receive messages from {@code
+   * source}. The bounds on what that chain may send ({@link SourceLimits}) are checked separately,
+   * by {@link #fit}.
    */
   List<Finding> checkSource(Deployment source) throws IOException;
 
   /**
-   * Returns a source's bundle limits, lowered as far as this chain requires ([OUT-3]).
+   * Returns a source's limits on the size of bundles, lowered until this chain can accept every
+   * bundle within them ([OUT-3]).
    *
-   * @throws IOException with a remedy, if that source could block its stream under any limits
+   * @throws IOException with a remedy, if under any limits that source could send something that
+   *     blocks its stream
    */
   BundleLimits fit(SourceLimits source) throws IOException;
 
@@ -46,8 +50,9 @@ public interface InboxPort {
   GasCosts gasCosts() throws IOException;
 
   /**
-   * Returns the gas needs that follow from what this chain charges for creating new state, such as
-   * a storage slot. They allow for the hard forks that the chain node has scheduled.
+   * Returns how much gas payouts and failed messages need on this chain, given what it charges for
+   * creating new state, such as a storage slot. The figures allow for the hard forks that the chain
+   * node has scheduled.
    */
   default GasNeeds gasNeedsAhead() throws IOException {
     return GasNeeds.DEFAULT;
@@ -97,7 +102,8 @@ public interface InboxPort {
       throws IOException;
 
   /**
-   * Describes what an accepted entry without an outcome waits for. It is empty for any other entry.
+   * Describes what a message waits for, if the Inbox has accepted it but not yet executed it.
+   * Returns empty for any other message.
    */
   default Optional<String> pending(MessageId id) throws IOException {
     return Optional.empty();

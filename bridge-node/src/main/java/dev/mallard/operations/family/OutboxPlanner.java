@@ -33,7 +33,10 @@ public interface OutboxPlanner {
    */
   Plan setAnnounced(RsmId remote, boolean announces) throws IOException;
 
-  /** Plans to pay the epochs' fees to the bridge key's account. */
+  /**
+   * Plans to pay the fees that another chain's validator has earned in the given epochs to the
+   * account of its bridge key.
+   */
   Plan claimFees(RsmId validatorChain, BridgeAddress key, List<EpochFees> epochs)
       throws IOException;
 

@@ -47,8 +47,8 @@ public interface OutboxPort {
   PriceBasis priceBasis(RsmId destination) throws IOException;
 
   /**
-   * Returns the TokenBridge that the Outbox names, if the chain's description could lack it or name
-   * another.
+   * Returns the address of the TokenBridge as the Outbox records it. It is empty on a family whose
+   * chain descriptions always have the right address.
    */
   default Optional<BridgeAddress> tokenBridge() throws IOException {
     return Optional.empty();
@@ -78,9 +78,9 @@ public interface OutboxPort {
   Optional<PriceTerms> priceTerms(RsmId destination) throws IOException;
 
   /**
-   * Returns whether the Outbox would refuse a price change that is due and moves the range of
-   * allowed prices. An event that {@link PriceTerms} does not show, such as a pause, can restart
-   * the wait for such a move.
+   * Returns whether the Outbox would refuse a scheduled price change whose time has come, and that
+   * moves the range of allowed prices. Such a move has a waiting period, which an event that {@link
+   * PriceTerms} does not show, such as a pause, can restart.
    */
   default boolean isMoveRefused(RsmId destination, PriceSchedule.Step step) throws IOException {
     return false;

@@ -81,10 +81,10 @@ public interface Planner {
 
   /**
    * Plans to pause a contract's traffic with a chain, unless it is paused already. If {@code
-   * pauses} is false, plans to end the pause, and any hold that the administrator has put on
-   * payouts.
+   * pauses} is false, plans to end the pause, and also any separate suspension of payouts by the
+   * administrator.
    *
-   * @throws NotGuardianException if this account is not the guardian
+   * @throws NotGuardianException if this account is not the guardian, the account that may pause
    * @throws IOException if the chain would refuse the pause
    */
   Plan setPaused(Part part, BigInteger remote, boolean pauses) throws IOException;
@@ -105,21 +105,26 @@ public interface Planner {
   }
 
   /**
-   * Plans one transaction in which a token route's verifier confirms that payouts are genuine. It
-   * covers those of the given payouts that still await the confirmation. The caller must have
-   * checked that the remote chain has sent the entries that caused them.
+   * Plans one transaction by which this account, as a token route's verifier, confirms that the
+   * remote chain has really sent some waiting payouts' transfers. It covers those of the given
+   * payouts that still await the confirmation. The caller must have checked that the remote chain
+   * has sent the entries that caused them.
    */
   default Plan confirmPayouts(BridgeAddress route, RsmId remote, List<Payout> payouts)
       throws IOException {
     throw new IOException(deployment().label() + " has no token routes");
   }
 
-  /** Plans the first epoch, unless it has begun. The plan fails if the candidates have changed. */
+  /**
+   * Plans to begin the chain's first epoch with the validators that the administrator has reviewed,
+   * unless it has begun. The plan fails if the registered validators have changed since.
+   */
   Plan beginFirstEpoch(Candidates reviewed) throws IOException;
 
   /**
-   * Fails if an interrupted run has begun the first epoch with other validators than it showed.
-   * Does nothing where the registry rules that out.
+   * Fails if an interrupted run of the command has begun the first epoch with other validators than
+   * it had shown to the administrator. Does nothing on a family whose StakeRegistry makes that
+   * impossible.
    */
   default void verifyFirstEpoch() throws IOException {}
 }

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 public interface RegistryPlanner {
 
   /**
-   * Throws if a key is not registered yet, and its attestations for another deployment on this
-   * chain could get it slashed.
+   * Throws if a key that is not registered yet could be slashed here for the bundles that it has
+   * signed for another deployment of the bridge on this chain.
    */
   void requireUnused(BridgeAddress candidate, Consumer<String> progress) throws IOException;
 
@@ -30,8 +30,9 @@ public interface RegistryPlanner {
   boolean hasUnrecordedLoss() throws IOException;
 
   /**
-   * Returns how much of the wanted total bond the registry accepts now. The outlook's members must
-   * include the key.
+   * Returns how much of the wanted total bond the registry accepts now, given its limit on new
+   * stake. The members of {@code outlook}, a snapshot of the validators, must include this
+   * planner's bridge key.
    */
   BondPlan bondPlan(EpochOutlook outlook, BigInteger bond) throws IOException;
 
@@ -46,8 +47,8 @@ public interface RegistryPlanner {
   Plan planFunding(BridgeAddress funded, BigInteger balance) throws IOException;
 
   /**
-   * Plans to remove the key from the next epoch or, where that needs a request, to shorten the
-   * unbonding of a key that has left.
+   * Plans to remove the key from the next epoch's validator set. If the key has left already, and
+   * the registry shortens the unbonding period only on request, plans that request.
    */
   Plan planLeave() throws IOException;
 

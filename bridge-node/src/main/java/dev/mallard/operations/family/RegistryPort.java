@@ -27,7 +27,7 @@ public interface RegistryPort {
   /** Returns an epoch's validator set, unless it has not begun, or has expired and was deleted. */
   Optional<NamedTable> validatorSet(BigInteger epoch) throws IOException;
 
-  /** Returns the stake in one of this chain's sets that is already slashed. */
+  /** Returns how much of the stake in one of this chain's validator sets is already slashed. */
   BigInteger slashed(TrustedSet set) throws IOException;
 
   /**
@@ -39,7 +39,8 @@ public interface RegistryPort {
   KeyStatus status(BridgeAddress key) throws IOException;
 
   /**
-   * Reads the candidates, if no epoch has begun. Fails if they are too few to begin one.
+   * Reads the validators that have registered for the first epoch, if no epoch has begun. Fails if
+   * they are too few to begin that epoch.
    *
    * @param admitted the only keys to include; empty for all
    */

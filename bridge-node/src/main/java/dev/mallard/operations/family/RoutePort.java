@@ -55,12 +55,14 @@ public interface RoutePort {
   BigInteger issued() throws IOException;
 
   /**
-   * Returns the payment that a route needs if it pays from a reserve of the native token, and holds
-   * too little for its waiting refunds and payouts; otherwise empty.
+   * Returns the amount that the issuer must pay into a token route that makes its payouts from its
+   * own balance of the native token, if that balance is too low for the waiting refunds and
+   * payouts; otherwise empty.
    *
-   * <p>Payouts that await the verifier's confirmation do not count, because they may be forged in
-   * any amount. Nor do those that a rewind of the Inbox has undone. The caller must rule out a
-   * forgery that is not yet rewound.
+   * <p>Payouts do not count while they await the route's verifier, the account that confirms that
+   * they are genuine, because they may be forged in any amount. Nor do payouts that were undone
+   * when the Inbox was set back after a forgery. The caller must rule out a forgery that has not
+   * been undone yet.
    *
    * @param waiting all waiting payouts, of which some may have ended since
    */
@@ -68,10 +70,16 @@ public interface RoutePort {
 
   RouteRoles roles() throws IOException;
 
-  /** Returns the contract whose token this one has taken over, or will take over. */
+  /**
+   * Returns the earlier route contract that this contract replaces: the one whose token it has
+   * taken over, or will take over.
+   */
   Optional<BridgeAddress> predecessor() throws IOException;
 
-  /** Returns the contract to which this one has handed its token. It then never pays again. */
+  /**
+   * Returns the route contract that has replaced this contract and taken over its token. A replaced
+   * contract never pays again.
+   */
   Optional<BridgeAddress> successor() throws IOException;
 
   List<RsmId> linkedChains() throws IOException;
@@ -89,14 +97,14 @@ public interface RoutePort {
 
   /**
    * Returns the rate limit on the payouts and refunds that entries from a remote chain cause.
-   * Returns empty if the limit's capacity is zero, in which case nothing is paid unless the route's
-   * verifier confirms it.
+   * Returns empty if the limit's capacity is zero. The route then pays only what its verifier, an
+   * account that checks transfers against their source, has confirmed.
    */
   Optional<LimitBucket> limit(RsmId remote) throws IOException;
 
   /**
-   * Returns the waiting payouts and refunds of a selection, oldest first. Each is named by its
-   * transfer, which may be forged.
+   * Returns the waiting payouts and refunds of a selection, oldest first. Each is identified by the
+   * ID of the transfer that caused it, which may be forged.
    */
   List<Payout> payoutsOf(Payout.Selection selection) throws IOException;
 

@@ -52,18 +52,24 @@ public interface Snapshot {
   /** Returns the pinned block's timestamp. */
   Instant time() throws IOException;
 
-  /** Reads the Inbox's last bundle with a new request, so it can confirm {@link #streams}. */
+  /**
+   * Reads the number and end position of the last bundle that the Inbox has accepted. It sends a
+   * new request, so a caller can use it to confirm the values of {@link #streams}.
+   */
   BundleEnd readAccepted() throws IOException;
 
   InboxTrust trust() throws IOException;
 
   /**
-   * Returns a snapshot at the newest block, with {@link Scope#TOKENS}. Afterwards, this older
-   * snapshot may only be used to call this method again.
+   * Returns a new snapshot at the newest block, which covers the tokens too ({@link Scope#TOKENS}).
+   * Afterwards, this older snapshot may only be used to call this method again.
    */
   Snapshot advance() throws IOException;
 
-  /** Returns false if a reorg has replaced this block, or a block from which it has advanced. */
+  /**
+   * Returns false if a reorg has replaced this snapshot's block, or the block of an earlier
+   * snapshot from which {@link #advance} has derived it.
+   */
   boolean isCanonical() throws IOException;
 
   /** Returns the validators, roles and governance, which may be those of a later block. */
@@ -73,7 +79,8 @@ public interface Snapshot {
    * Passes sent entries to a reader, newest first, at least until it returns true. Entries of an
    * earlier call may be repeated or left out.
    *
-   * @return what is needed to read further, if the entries ended before the reader returned true
+   * @return a text that says what is needed to read older entries, if the readable entries ended
+   *     before the reader returned true
    */
   Optional<String> readSent(Predicate<OutboxEntry> reader) throws IOException;
 
@@ -120,8 +127,8 @@ public interface Snapshot {
   default void scanRoute(BridgeAddress address, RouteBounds bounds) throws IOException {}
 
   /**
-   * Returns a token route's accounts with its waiting payouts added. They are read separately,
-   * because any sender can raise their number.
+   * Returns a token route's state with its waiting payouts added. They are read separately from the
+   * rest, because any sender can raise their number, and so make this read slow.
    */
   default RouteAccounts withWaitingPayouts(RouteAccounts route) throws IOException {
     return route;

@@ -39,8 +39,8 @@ public interface TokenBridgePort extends TokenCarrier {
   default void requireCanRegister(ChainDescriptor remote) throws IOException {}
 
   /**
-   * Returns how many more transfers from a chain can be delayed ([AVM-8]). Empty if that is not
-   * limited, or the chain has no {@link #peer}.
+   * Returns how many more transfers from a chain can wait here as delayed payouts ([AVM-8]). It is
+   * empty if their number is not limited, or that chain's TokenBridge is not registered here.
    */
   default Optional<Long> freeSlots(RsmId from) throws IOException {
     return Optional.empty();
@@ -48,7 +48,7 @@ public interface TokenBridgePort extends TokenCarrier {
 
   /**
    * Returns the gas with which each transfer is executed on a destination chain. It is the default
-   * while that chain has no {@link #peer}.
+   * gas until that chain's TokenBridge is registered here.
    */
   long arrivalGas(RsmId destination) throws IOException;
 
@@ -61,7 +61,10 @@ public interface TokenBridgePort extends TokenCarrier {
   /** Examines an address, whether or not it is registered. The native token needs no request. */
   TokenInspection inspect(BridgeAddress token) throws IOException;
 
-  /** Returns why an escrow cannot hold a token that {@link #inspect} accepts. */
+  /**
+   * Returns why the TokenBridge cannot safely lock a token that is otherwise valid, such as a
+   * rebasing token; empty if it can.
+   */
   default Optional<String> escrowObjection(BridgeAddress token) throws IOException {
     return Optional.empty();
   }
@@ -84,8 +87,9 @@ public interface TokenBridgePort extends TokenCarrier {
   Optional<LocalToken> find(TokenId token) throws IOException;
 
   /**
-   * Returns a token's form as {@link #find} does, but perhaps with unknown metadata. It runs none
-   * of the token's own code, because a faulty token must not block a payout.
+   * Returns a token as it exists on this chain, or empty if it is not registered here. Unlike
+   * {@link #find}, it may leave the metadata unknown: it runs none of the token's own code, because
+   * a faulty token must not block a payout.
    */
   default Optional<LocalToken> findForPayout(TokenId token) throws IOException {
     return find(token);
@@ -115,8 +119,8 @@ public interface TokenBridgePort extends TokenCarrier {
   Optional<RateLimit> limit(BridgeAddress token, RsmId from) throws IOException;
 
   /**
-   * Returns whether a registered token's limit was ever set or removed, and fails if the chain's
-   * node cannot tell.
+   * Returns whether a registered token's rate limit for transfers from a chain was ever set or
+   * removed, and fails if the chain's node cannot tell.
    */
   boolean wasLimitSet(TokenId token, RsmId from) throws IOException;
 
@@ -138,10 +142,10 @@ public interface TokenBridgePort extends TokenCarrier {
   Optional<TransferEntry> transferIn(LoggedEntry entry) throws IOException;
 
   /**
-   * Returns the waiting payouts of a selection. They may be forged, and a forged transfer has the
-   * index of a genuine one, so a caller must check {@link TransferEntry#matches} before it
-   * attributes a payout to a transfer. A chain that numbers its payouts also returns those of the
-   * reverse stream with that index.
+   * Returns the waiting payouts of a selection. Having a transfer's index does not prove that a
+   * payout belongs to that transfer, so a caller must check {@link TransferEntry#matches}. A forged
+   * transfer can have the same index as a genuine transfer. On a chain that identifies payouts by
+   * numbers, the result also has the payouts of the reverse stream's transfer with that index.
    */
   List<Payout> payoutsOf(Payout.Selection selection) throws IOException;
 
@@ -149,9 +153,9 @@ public interface TokenBridgePort extends TokenCarrier {
   Optional<String> releaseObstacle(Payout payout) throws IOException;
 
   /**
-   * Returns the TokenBridge's record of a transfer from this chain, or empty if it has none. The
-   * ticket is the name of that record. Only families with {@link Family#tickets} have records,
-   * which outlast their blocks.
+   * Returns the TokenBridge's record of a transfer from this chain, or empty if it has none. {@code
+   * ticket} is the key under which that record is stored. Only families with {@link Family#tickets}
+   * keep such records, which stay readable after the transfer's block is pruned.
    *
    * @param sentIn the transaction, which may be needed to name the sender
    */

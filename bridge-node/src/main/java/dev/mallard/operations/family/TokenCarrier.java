@@ -27,7 +27,10 @@ public interface TokenCarrier {
    */
   Optional<Inbound> quoteArrival(TransferRequest request, Outbound sent) throws IOException;
 
-  /** Prepares a transfer from this chain, without a key. The amount must have no dust. */
+  /**
+   * Prepares a transfer from this chain, without a key. The amount must have no remainder that the
+   * destination's decimals cannot represent.
+   */
   TransferPlan planTransfer(TransferRequest request, ChainDescriptor destination, Quote.Price price)
       throws IOException;
 }

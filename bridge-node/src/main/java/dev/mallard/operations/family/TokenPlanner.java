@@ -42,7 +42,7 @@ public interface TokenPlanner {
    */
   Change allowDeposits(BridgeAddress token, RsmId remote, String description) throws IOException;
 
-  /** Returns the call that sets the limit on a registered token's transfers from a chain. */
+  /** Returns the call that sets the rate limit on a registered token's transfers from a chain. */
   Change setLimit(LocalToken token, RsmId from, Rate rate, String description) throws IOException;
 
   /**
@@ -58,8 +58,9 @@ public interface TokenPlanner {
       throws IOException;
 
   /**
-   * Returns the payment after which {@code free} more transfers from a chain can be delayed, or
-   * empty if the chain does not limit their number. See {@link TokenBridgePort#freeSlots}.
+   * Returns the payment that buys enough storage for {@code free} more transfers from a chain to
+   * wait here as delayed payouts. Returns empty if this chain does not limit their number. See
+   * {@link TokenBridgePort#freeSlots}.
    */
   default Optional<Change> provideSlots(RsmId from, long free) throws IOException {
     return Optional.empty();
@@ -76,22 +77,24 @@ public interface TokenPlanner {
   Optional<String> releaseObstacle(Payout payout, Optional<String> to) throws IOException;
 
   /**
-   * Plans to release payouts, of the TokenBridge or of routes, that have no {@link
-   * #releaseObstacle}.
+   * Plans to release delayed payouts, of the TokenBridge or of token routes. The caller must have
+   * checked with {@link #releaseObstacle} that each can be released now.
    */
   Plan release(List<Payout> payouts, Optional<String> to) throws IOException;
 
   /**
-   * Returns why a payout that the user has not named would cost this account too much. The payout
-   * must have no {@link #releaseObstacle}.
+   * Returns why releasing a delayed payout that the user has not explicitly selected would cost
+   * this account too much. The caller must have checked with {@link #releaseObstacle} that it can
+   * be released now.
    */
   default Optional<String> costObstacle(Payout payout) throws IOException {
     return Optional.empty();
   }
 
   /**
-   * Like {@link #release}, for payouts that the user has not named. A step is skipped if its payout
-   * turns out to exceed the family's limit on the cost of such a release.
+   * Plans to release delayed payouts that the user has not explicitly selected. Unlike in {@link
+   * #release}, a step is skipped if it turns out to cost more than the family allows for an
+   * unselected payout.
    */
   default Plan releaseUnselected(List<Payout> payouts) throws IOException {
     return release(payouts, Optional.empty());
@@ -128,8 +131,9 @@ public interface TokenPlanner {
   }
 
   /**
-   * Plans to hold the payouts from a chain for up to 7 days, without a running pause. On a chain
-   * with a council, {@code TokenBridge.prolongPause} is an ordinary call instead.
+   * Plans the administrator's call that suspends the payouts from a chain for up to 7 days, even if
+   * no pause is running. A chain with a validators' council does not use this method: there, {@code
+   * TokenBridge.prolongPause} is an ordinary administrative call.
    *
    * @throws IOException if the chain would refuse the call
    */

@@ -20,7 +20,8 @@ public interface TransferPlanner {
   Plan transfer(TransferPlan transfer, Consumer<SentTransfer> onSent) throws IOException;
 
   /**
-   * Returns the step that makes a {@link GasPoolPort#purchase}.
+   * Returns the step that buys another chain's native token from a gas pool, with a call from
+   * {@link GasPoolPort#purchase}.
    *
    * @param onBought receives the purchase's message
    */

@@ -66,7 +66,7 @@ public final class ChainNames {
     return find(id).map(Named::label).orElse("chain " + id);
   }
 
-  /** Like {@link #chainLabel}, for the start of a sentence. */
+  /** Returns "Alpha (chain 1)", or else "Chain 1", for the start of a sentence. */
   public static String chainTitle(Object id) {
     return find(id).map(Named::label).orElse("Chain " + id);
   }

@@ -71,7 +71,10 @@ public record Currency(String label, int decimals) {
     return Amounts.rounded(units, decimals);
   }
 
-  /** Like {@link #balance}, without the label. */
+  /**
+   * Formats a balance without the token's label, as in "9999.998731". It is rounded down as in
+   * {@link #balance}.
+   */
   public String brief(BigInteger units) {
     BigDecimal amount = new BigDecimal(units, decimals);
     int scale = Math.max(EXACT_DECIMALS_MAX, decimals - amount.precision() + BALANCE_DIGITS_MIN);

@@ -19,7 +19,7 @@ public record ListedApplications(List<BridgeAddress> routes, List<BridgeAddress>
     gasPools = gasPools.stream().distinct().toList();
   }
 
-  /** Returns whether this lists all that the other does. */
+  /** Returns whether every token route and gas pool of {@code other} is listed here too. */
   public boolean includes(ListedApplications other) {
     return routes.containsAll(other.routes) && gasPools.containsAll(other.gasPools);
   }

@@ -27,12 +27,18 @@ public record ListingFile(Path path) {
     }
   }
 
-  /** Returns the file's text without the lists. It ends with a line break. */
+  /**
+   * Returns the chain file's text without its lists of token routes and gas pools. It ends with a
+   * line break.
+   */
   public String otherText() throws IOException {
     return otherText(TextFile.read(path));
   }
 
-  /** Returns a chain file's text without the lists. It ends with a line break. */
+  /**
+   * Returns the given text of a chain file without its lists of token routes and gas pools. It ends
+   * with a line break.
+   */
   public static String otherText(String whole) {
     String text = LISTS.matcher(whole).replaceAll("");
     return text.endsWith("\n") ? text : text + "\n";
@@ -43,7 +49,10 @@ public record ListingFile(Path path) {
     return LISTS.matcher(TextFile.read(path)).find();
   }
 
-  /** Returns the file's text with other lists, in the place of its first list or at its end. */
+  /**
+   * Returns the file's text with the given lists of token routes and gas pools. They are written
+   * where the file's first such list was, or else at its end.
+   */
   private String textWith(ListedApplications listed) throws IOException {
     Matcher first = LISTS.matcher(TextFile.read(path));
     StringBuilder text = new StringBuilder(otherText());

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
  * The risks despite which a user wants a command to go on.
  *
  * @param codes the values of {@code --accept}
- * @param out receives the text of a review
+ * @param out receives the lines that {@link #review} prints
  */
 public record AcceptedRisks(List<String> codes, Consumer<String> out) {
   public boolean accepts(String code) {

@@ -127,8 +127,8 @@ public record Finding(
   }
 
   /**
-   * Completes a name such as "registry of" with a chain: by its id in JSON, and by its label in
-   * text.
+   * Returns this finding with a chain appended to its name, such as "registry of". The name in JSON
+   * gets the chain's id, and the title for people gets the chain's label.
    */
   public Finding about(Object chain) {
     return new Finding(
@@ -171,7 +171,7 @@ public record Finding(
     return (title.isEmpty() ? detail : summary()) + (remedy.isEmpty() ? "" : " " + remedy);
   }
 
-  /** Returns the sentences of those findings that have a severity. */
+  /** Returns the {@link #sentence} of each finding that has the given severity. */
   public static List<String> sentences(List<Finding> findings, Severity severity) {
     return findings.stream()
         .filter(one -> one.severity == severity)

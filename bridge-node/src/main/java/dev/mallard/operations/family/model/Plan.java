@@ -54,8 +54,9 @@ public record Plan(
     }
 
     /**
-     * Converts a usual cost, as in {@link Step#cost}, into the cost to set aside for a later time,
-     * when the chain's scheduled forks may be active.
+     * Returns the cost to budget for a step that will run later, when the chain's scheduled hard
+     * forks may have changed how much gas it uses. {@code usualCost} is the step's usual cost, as
+     * in {@link Step#cost}.
      */
     default long reserve(long usualCost) throws IOException {
       return usualCost;
@@ -90,7 +91,8 @@ public record Plan(
 
   /**
    * Returns this plan with a preparation that runs before the existing ones. The result is at least
-   * {@link Handling#GUARDED}.
+   * {@link Handling#GUARDED}, so a repeated command checks and plans each step again before it
+   * sends anything.
    */
   public Plan after(Preparation first) {
     List<Preparation> all = Stream.concat(Stream.of(first), preparations.stream()).toList();

@@ -49,7 +49,10 @@ public record Step(
     this(description, 0, isDone, work);
   }
 
-  /** Like {@link #Step(String, Check, Work)}, for a step that is never skipped. */
+  /**
+   * Creates a step that is never skipped, and whose cost the chain estimates, or that only changes
+   * a setting.
+   */
   public Step(String description, Work work) {
     this(description, () -> false, work);
   }
@@ -59,7 +62,10 @@ public record Step(
     this(description, cost, () -> false, work);
   }
 
-  /** Returns this step with another check and other work. */
+  /**
+   * Returns this step with another check of whether it is done, and with other transactions to
+   * send.
+   */
   public Step with(Check check, Work other) {
     return new Step(
         description, cost, check, other, sent, permanentEffects, payment, label, isGuarded);
@@ -93,8 +99,9 @@ public record Step(
   }
 
   /**
-   * Returns this step with {@link #isGuarded} off despite its permanent effects, so that its
-   * transaction is recorded like an ordinary one.
+   * Returns this step with {@link #isGuarded} off despite its permanent effects. A repeated command
+   * may then send its recorded transaction again, without first checking and planning the step
+   * again.
    */
   public Step unguarded() {
     return new Step(description, cost, isDone, work, sent, permanentEffects, payment, label, false);

@@ -36,7 +36,7 @@ public sealed interface Work {
     }
   }
 
-  /** Work that is left out unless a check holds when its turn comes. */
+  /** Work that is sent only if {@code isNeeded} holds when the executor reaches it. */
   record Checked(Step.Check isNeeded, Work work) implements Work {
     @Override
     public Step.Cost cost() {
@@ -111,7 +111,10 @@ public sealed interface Work {
     return new Deferred(planning, Step.Cost.UNKNOWN);
   }
 
-  /** Returns this work, which is left out if it is done when its turn comes. */
+  /**
+   * Returns this work with a condition: the executor skips it if {@code isDone} holds just before
+   * it would be sent.
+   */
   default Work unless(Step.Check isDone) {
     return new Checked(() -> !isDone.holds(), this);
   }

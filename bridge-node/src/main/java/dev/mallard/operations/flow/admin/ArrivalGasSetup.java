@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Plans the gas that the TokenBridge's transfers get on their destinations. */
+/**
+ * Plans the administrator's calls that set the arrival gas: the gas with which the TokenBridge's
+ * transfers are executed on their destination chains.
+ */
 public final class ArrivalGasSetup {
   private final Chains chains;
   private final Optional<ArrivalTarget> chosen;
@@ -24,8 +27,8 @@ public final class ArrivalGasSetup {
   private final List<String> warnings = new ArrayList<>();
 
   /**
-   * Creates the planner of these settings. If the user has chosen no gas, transfers to each
-   * destination get at least the gas that they need there.
+   * Creates a planner that sets the arrival gas to the {@code chosen} target. If the user has
+   * chosen none, transfers to each destination get at least the gas that they need there.
    */
   public ArrivalGasSetup(Chains chains, Optional<ArrivalTarget> chosen, Consumer<String> out) {
     this.chains = chains;
@@ -33,7 +36,10 @@ public final class ArrivalGasSetup {
     this.out = out;
   }
 
-  /** Returns one call for each source and destination that are connected. */
+  /**
+   * Returns one call that sets the arrival gas for each connected pair of a source and a
+   * destination.
+   */
   public List<Change> plan(
       AccountKey key, List<ChainDescriptor> sources, List<ChainDescriptor> destinations)
       throws IOException {

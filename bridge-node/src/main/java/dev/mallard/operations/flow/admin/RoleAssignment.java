@@ -22,9 +22,11 @@ import java.util.Set;
 public record RoleAssignment(
     Deployment chain, Role role, AccountAddress account, Set<Part> contracts) {
   /**
-   * Fails if the role cannot change, and otherwise returns the warnings.
+   * Fails if the role cannot be given to the new account, and otherwise returns warnings for the
+   * user.
    *
-   * @param verify refuses a doubtful account, or returns a warning if the user vouches for it
+   * @param verify examines the new account. If it is doubtful that the account can use the role, it
+   *     throws, or returns a warning if the user vouches for the account
    */
   public List<String> check(IoFunction<Nominee, Optional<String>> verify, Feedback out)
       throws IOException {

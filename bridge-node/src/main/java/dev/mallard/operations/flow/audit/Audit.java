@@ -60,8 +60,9 @@ public final class Audit {
   }
 
   /**
-   * Runs the audit without reading the logs again that an earlier audit has read. The audit expects
-   * exactly the shortfalls that the user has acknowledged, at most one for each token.
+   * Runs the audit without reading the logs again that an earlier audit has read. A shortfall is an
+   * amount of a token's backing that is missing. The audit expects exactly the shortfalls that the
+   * user has acknowledged as known, at most one for each token.
    */
   public static AuditReport run(
       SnapshotSeries first,
@@ -140,8 +141,9 @@ public final class Audit {
     if (!cut.first().isCanonical() || !cut.second().isCanonical()) {
       return Optional.empty();
     }
-    // The TokenBridge's shortfalls are computed before the token routes' findings are added,
-    // because those findings do not make its amounts uncertain.
+    // The TokenBridge's shortfalls are computed before the token routes' findings are added to the
+    // list. Some failures in that list mark the shortfalls' amounts as uncertain, but a token
+    // route's failure says nothing about the TokenBridge.
     boolean isRewinding = hasNotice(chains, Kind.REWIND);
     List<Shortfall> shortfalls = new ArrayList<>(solvency.shortfalls(findings, isRewinding));
     shortfalls.addAll(

@@ -31,10 +31,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the reasons why a stream's payouts must stay paused. A forgery is contained once the
- * forgers' validator set has expired or a rewind has replaced it, and no forged payout waits. A
- * rewind sets the Inbox back to its last genuine delivery. A payout that it has undone still
- * counts, because a second delivery of its entry would make it valid again, and due at once.
+ * Finds the reasons why a stream's token payouts must stay paused after a forgery, in which the
+ * source's validators have certified entries that their chain never sent.
+ *
+ * <p>A forgery is contained once two conditions hold. First, the forging validator set has expired,
+ * or has been replaced by a rewind, which sets the Inbox back to its last genuine delivery. Second,
+ * no forged payout waits. A payout that a rewind has undone still counts as waiting, because a
+ * second delivery of its entry would make it valid again, and due at once.
  *
  * @param source the chain {@code remote}, or empty if it cannot be opened
  * @param warnings receives each check that could not read the source
@@ -65,8 +68,9 @@ public record Containment(
     // The Inbox is read first, so the source has already sent all of its genuine entries.
     Snapshot inbox = destination.pin(remote, Snapshot.Scope.STREAMS);
     List<String> reasons = new ArrayList<>();
-    // While the Inbox is being rewound, it takes no delivery and releases no payout. The only
-    // remaining risk is the one that rewoundPayouts() reports.
+    // While the Inbox is being set back to its last genuine delivery, it takes no delivery and
+    // releases no payout. The only remaining risk is that a second forgery revives an undone
+    // payout, which rewoundPayouts() reports.
     if (!inbox.trust().isRewinding()) {
       reasons.addAll(proofs);
       BundleEnd accepted = inbox.readAccepted();
@@ -126,12 +130,14 @@ public record Containment(
   }
 
   /**
-   * Returns the ids of a token route's waiting payouts and refunds that are forged. Only a route of
-   * release 0.5.0 still lists the payouts that a rewind of the Inbox has undone, and only such a
-   * route can make them payable again.
+   * Returns the ids of a token route's waiting payouts and refunds that are forged. The result can
+   * include payouts that a rewind, which sets the Inbox back to its last genuine delivery, has
+   * undone. That happens only on a route of release 0.5.0, which still lists undone payouts, and
+   * can make them payable again.
    *
-   * @param isForged whether the stream has a forgery that no rewind has undone. If not, only a
-   *     payout whose entry was undone needs the source's confirmation
+   * @param isForged whether the stream has a forgery that no rewind has undone. If so, every payout
+   *     whose entry is not found on the source counts as forged. If not, a payout counts only if
+   *     the source refutes its entry, or if that entry was undone and is not found on the source
    */
   public List<Long> forgedPayouts(RoutePort route, boolean isForged) throws IOException {
     Map<Long, Payout> held = new TreeMap<>();
@@ -193,9 +199,9 @@ public record Containment(
   }
 
   /**
-   * Returns the ways in which a forgery could still cause a loss. It first checks that the forgers'
-   * validator set has expired, because until then they can add payouts to the list that is read
-   * next.
+   * Returns the ways in which a forgery could still cause a loss. It checks that the forging
+   * validator set has expired before it reads the waiting payouts, because until that expiry those
+   * validators can add further payouts.
    */
   public List<String> risks() throws IOException {
     if (destination.inbox().needsPermanentPause(remote)) {

@@ -44,13 +44,17 @@ public record ForgeryLoss(
     RATE_LIMIT,
     NO_LIMIT,
     /**
-     * One of the chains has contracts with known weaknesses. All such versions let forgers bypass a
-     * limit: by deposits on the paying chain, or by refunds on their own.
+     * One of the chains has contracts with known weaknesses. All such versions let forging
+     * validators bypass a rate limit. They can either restore its capacity by making deposits on
+     * the paying chain, or have refunds of forged transfers paid on their own chain.
      */
     OLD_CONTRACTS
   }
 
-  /** Returns the loss by forged payouts, and that by forged mints if there is a wrapped token. */
+  /**
+   * Returns the most that forged payouts could take and, if the token has a wrapped form, the most
+   * that forged mints could take.
+   */
   public static List<ForgeryLoss> of(Token token, List<AuditReport.Chain> chains) {
     boolean isOld =
         chains.stream()

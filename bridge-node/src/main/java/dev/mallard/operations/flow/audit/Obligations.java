@@ -113,7 +113,10 @@ final class Obligations {
     return streams;
   }
 
-  /** Returns what could not be read. If there is a gap, the amounts in flight are lower bounds. */
+  /**
+   * Describes each part of the chains' data that could not be read. If there is any, the computed
+   * amounts in flight are only lower bounds.
+   */
   List<String> gaps() {
     return List.copyOf(gaps);
   }
@@ -182,8 +185,9 @@ final class Obligations {
   }
 
   /**
-   * Returns whether a delayed payout will be paid. It will not if a rewind has voided it, or if it
-   * repeats a refund that is already paid or counted, which can only happen after a rewind.
+   * Returns whether a delayed payout will be paid. Only a rewind, which sets the Inbox back after a
+   * forgery, can prevent that. The rewind may have undone the payout's entry, or the payout may
+   * repeat a refund that is already paid or counted.
    */
   private boolean isPayable(Side side, Payout payout) throws IOException {
     if (!side.accounts.canRewind() || !isRewound()) {

@@ -51,9 +51,10 @@ final class RouteAudit {
   private final List<Shortfall> shortfalls = new ArrayList<>();
 
   /**
-   * The listed routes of one chain.
+   * The token routes that one chain's file lists, with the findings about each.
    *
-   * @param unreadable the routes of which a read has failed, which is reported already
+   * @param unreadable the routes of which a read has failed; each failure is already reported as a
+   *     finding
    */
   private record Side(
       Snapshot state,
@@ -207,8 +208,9 @@ final class RouteAudit {
   }
 
   /**
-   * Returns the routes' losses. Each has the option value with which a user can acknowledge it only
-   * if the amounts are final, or the loss is acknowledged already.
+   * Returns the amounts that are missing from the token routes' backing. A user can acknowledge a
+   * shortfall as known by passing a value to a command-line option. A result includes that value
+   * only if the amounts are certain ({@code isFinal}), or the shortfall is acknowledged already.
    */
   List<Shortfall> shortfalls(boolean isFinal) {
     return shortfalls.stream()
@@ -425,8 +427,8 @@ final class RouteAudit {
   }
 
   /**
-   * Reports a route's loss. A loss never goes away, so the audit passes again once the user has
-   * acknowledged exactly that amount.
+   * Reports tokens that a token route has lost. The loss is permanent, so it would fail every later
+   * audit. The audit therefore passes again once the user has acknowledged exactly that amount.
    *
    * @param isComplete false if the loss is only a lower bound, because a check is unverified
    */

@@ -74,8 +74,9 @@ record RouteMatch(RouteAccounts own, RouteAccounts peer) {
   }
 
   /**
-   * Returns whether the audit may have dropped the record with this index. A forged index can be
-   * zero, or overflow to a negative number, and then does not count as dropped.
+   * Returns whether the audit may have dropped the record of the transfer with this index, to bound
+   * its memory or time. A forged index can be zero, or overflow to a negative number, and then does
+   * not count as dropped.
    */
   private static boolean isOmitted(long index, long highestOmitted) {
     return index > 0 && index <= highestOmitted;
@@ -92,10 +93,10 @@ record RouteMatch(RouteAccounts own, RouteAccounts peer) {
 
   /**
    * Returns the transfers that have reached the other chain, and that it has neither paid nor
-   * rejected. A rejection is the message that lets this chain refund a transfer. One that has
-   * arrived without causing a refund must be sent again, so its transfer is included.
+   * rejected. A rejection is the message that lets this chain refund a transfer. If a rejection has
+   * arrived without causing a refund, it must be sent again, so its transfer is included too.
    *
-   * @param delivered the last entry that the peer's Inbox has accepted
+   * @param delivered the last entry that the other chain's Inbox has accepted
    * @param received the last entry that this chain's Inbox has accepted
    */
   List<RouteReport.Unsettled> awaitingRejection(long delivered, long received) {
@@ -106,7 +107,8 @@ record RouteMatch(RouteAccounts own, RouteAccounts peer) {
   }
 
   /**
-   * Returns the unsettled transfers that do not {@linkplain #awaitingRejection await a rejection}.
+   * Returns the transfers that are neither paid nor refunded, because the transfer or the message
+   * that rejects it is still on its way. It excludes those of {@link #awaitingRejection}.
    */
   List<RouteReport.Unsettled> inFlight(long delivered, long received) {
     return unsettled()

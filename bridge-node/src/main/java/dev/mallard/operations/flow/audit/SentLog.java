@@ -50,7 +50,11 @@ final class SentLog {
     }
   }
 
-  /** Checks that the undelivered entries lead from the Inbox's accumulator to the Outbox's. */
+  /**
+   * Checks that the Inbox has accepted only entries that the source has sent. That is so if the
+   * Inbox's running hash of the entries (its accumulator), extended by the undelivered entries,
+   * equals the Outbox's.
+   */
   StreamProgress compare() throws IOException {
     if (accepted != 0) {
       readUndelivered();

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The streams and the tokens of a connection at a {@link ConsistentCut}, and what is wrong with
- * them.
+ * The state of a connection's two streams and of its tokens at one block of each chain (a {@link
+ * ConsistentCut}), with the problems that the audit finds in them.
  */
 record Solvency(
     ConsistentCut cut,
@@ -25,7 +25,10 @@ record Solvency(
     List<AuditReport.Token> tokens,
     List<Acknowledgement> acknowledged,
     List<Finding> tokenFindings) {
-  /** Reads all that is needed of the state at the two blocks. */
+  /**
+   * Reads the streams' positions and each token's balances at the two blocks, and checks that each
+   * token is fully backed.
+   */
   static Solvency read(ConsistentCut cut, List<Acknowledgement> acknowledged) throws IOException {
     Obligations obligations = Obligations.read(cut);
     List<Finding> findings = new ArrayList<>();
@@ -41,8 +44,9 @@ record Solvency(
                 Acknowledgement.OPTION + " " + one.value() + " names no token of this bridge"));
       }
     }
-    // Without a forgery there is no deficit, so an amount in unread entries would show as an excess
-    // of the escrow. If every token balances exactly, unread entries are therefore only a warning.
+    // Entries that could not be read may hide amounts in flight. Without a forgery, no deficit can
+    // offset such an amount, so it would show as an excess in the escrow. If every token balances
+    // exactly, nothing is hidden, and unread entries are only a warning.
     if (obligations.isHistoryGenuine()
         && tokens.stream().allMatch(token -> token.difference().signum() == 0)) {
       obligations
@@ -57,8 +61,9 @@ record Solvency(
   }
 
   /**
-   * Looks for reorgs, and adds all findings. The search may take longer than a node keeps a block's
-   * state, so it must follow every read of that state.
+   * Checks both streams, also for reorgs, and adds their findings and the tokens' findings to the
+   * list. Call it only after all reads of contract state, because the search for a reorg may take
+   * longer than a chain node keeps a block's state.
    */
   void check(List<Finding> findings) {
     checkStream(streams.getFirst(), cut.first(), cut.second(), findings);
@@ -67,8 +72,9 @@ record Solvency(
   }
 
   /**
-   * Returns whether the amounts are final: the audit is complete, no rewind is running, and all
-   * mismatches concern tokens, not streams, validator sets or code.
+   * Returns whether the tokens' computed shortfalls are certain: the audit is complete, no Inbox is
+   * being set back after a forgery, and all mismatches concern tokens, not streams, validator sets
+   * or code.
    *
    * @param all the findings of the whole audit
    */
@@ -85,9 +91,9 @@ record Solvency(
   }
 
   /**
-   * Returns a warning for each token whose balance is unknown, which tells the user how to
-   * acknowledge that balance as lost. It does so only if the amounts are final, and the token has
-   * no other deficit.
+   * Returns a warning for each token that does not report the TokenBridge's balance. The warning
+   * tells the user how to acknowledge that whole balance as lost. It is given only if the audit's
+   * amounts are certain ({@link #isFinal}), and the token has no other deficit.
    */
   List<Finding> writeOffs(List<Finding> all, boolean isRewinding) {
     if (!isFinal(all, isRewinding)) {
@@ -107,8 +113,9 @@ record Solvency(
   }
 
   /**
-   * Returns the tokens' shortfalls. Each has the option value with which a user can acknowledge it
-   * only if the amounts are final, or the shortfall is acknowledged already.
+   * Returns the amounts that are missing from the tokens' backing. A user can acknowledge a
+   * shortfall as known by passing a value to a command-line option. A result includes that value
+   * only if its amount is certain, or the shortfall is acknowledged already.
    */
   List<Shortfall> shortfalls(List<Finding> all, boolean isRewinding) {
     boolean isFinal = isFinal(all, isRewinding);

@@ -33,11 +33,17 @@ public record SourceCheck(Deployment source, RsmId destination) {
   /** Reading up to this many unrelated entries costs less than a second search. */
   private static final int GAP_MAX = 512;
 
-  /** How a position relates to a finalized block of the source. */
+  /**
+   * How the entries that an Inbox has accepted compare with those that the source has sent up to a
+   * finalized block.
+   */
   public enum Outcome {
     /** The source has sent exactly these entries. */
     GENUINE,
-    /** The source had another accumulator after as many entries. */
+    /**
+     * The source has sent different entries: its running hash after the same number of entries
+     * differs.
+     */
     CONFLICT,
     /** The source has sent fewer entries, and the block is too new for a lag to explain that. */
     ABSENT,
@@ -100,8 +106,9 @@ public record SourceCheck(Deployment source, RsmId destination) {
   }
 
   /**
-   * Returns whether the source's newest block, which is not final yet, may have the accepted
-   * entries. Such entries do no harm, and may only mean that a clock is wrong.
+   * Returns whether the accepted entries, which the source's finalized block lacks, may be in its
+   * newest block. If they are, they do no harm, and may have seemed missing only because a clock is
+   * wrong.
    */
   private boolean mayBeInLaterBlock(StreamPosition accepted) throws IOException {
     StreamPosition newest = source.outbox().stream(destination);
@@ -120,8 +127,9 @@ public record SourceCheck(Deployment source, RsmId destination) {
   }
 
   /**
-   * Returns whether the source's newest block has exactly the entries up to a position. The caller
-   * must have read the position before this call. False is no proof, because the RPC may lag.
+   * Returns whether the source has sent exactly the entries that an Inbox has accepted, as of the
+   * source's newest block. The caller must have read {@code accepted} before this call. A result of
+   * false does not prove a forgery, because the RPC may lag.
    *
    * @throws IOException if the RPC fails, is known to lag, or has pruned the entry
    */
@@ -161,9 +169,10 @@ public record SourceCheck(Deployment source, RsmId destination) {
   }
 
   /**
-   * Looks for the entries that caused some of a route's payouts, however old they are. Each payout
-   * must name the delivery of its entry. That only says where to look, so a false delivery can at
-   * most hide an entry.
+   * Checks whether the source has sent the entries that caused some of a token route's payouts,
+   * however old they are. Each payout must name the delivery that carried its entry. The delivery
+   * only gives the range of indices to search, so a false one can hide a genuine entry, but cannot
+   * make a forged entry look genuine.
    *
    * @param margin how far the source's clock may be ahead of the destination's
    * @throws IOException if the RPC fails for every payout

@@ -49,12 +49,19 @@ public final class StreamCheck {
     return mismatch.isPresent() ? mismatch : sending.findReorg(executing).found();
   }
 
-  /** Like {@link #run}, but leaves out the blocks, and so needs no search on an idle stream. */
+  /**
+   * Checks that the source chain has the entries that the destination has executed, and returns the
+   * fault if it does not. Unlike {@link #run}, it does not check for a reorg of their blocks, and
+   * so needs no search on an idle stream.
+   */
   public Optional<StreamFault> compareEntries() throws IOException {
     return faultIn(progress());
   }
 
-  /** Like {@link #compareEntries}, but returns the counts of both ends too. */
+  /**
+   * Returns how many entries the source has sent and the destination has accepted, and whether the
+   * accepted entries match the sent ones. It does not check for a reorg.
+   */
   public StreamProgress progress() throws IOException {
     Snapshot executing = destination.pin(source.id(), Snapshot.Scope.STREAMS);
     return compare(ConsistentCut.catchUp(source, executing), executing);

@@ -87,8 +87,9 @@ record TokenAudit(
                         .map(text -> ". A write-off would also have to acknowledge " + text)
                         .orElse(""))
             .named(name));
-    // If the user has acknowledged more than the known deficit, the rest may be missing from the
-    // unknown balance, so that is no mismatch.
+    // The user may have acknowledged a larger loss than the deficit that the audit can see. That is
+    // no mismatch, because the rest may be missing from the TokenBridge's balance, which the token
+    // does not report.
     boolean isExplained =
         acknowledged.stream()
             .anyMatch(one ->

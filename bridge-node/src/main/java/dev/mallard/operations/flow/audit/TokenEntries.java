@@ -122,8 +122,9 @@ final class TokenEntries {
   }
 
   private void addAnswer(OutboxEntry entry, Hash32 hash, AnswerPayload answer) {
-    // Skips a receipt that causes no refund. One that reports success to the TokenBridge can only
-    // be the receipt of a forged message.
+    // Skips a receipt that causes no refund: a receipt for another application or, if the
+    // TokenBridge checks its refunds, a receipt that reports success. The TokenBridge gets a
+    // receipt of success only for a forged message.
     if (!answer.sender().equals(payer.bridge()) || (answer.isExecuted() && payer.checksRefunds())) {
       otherAnswers.add(hash);
       return;

@@ -46,7 +46,10 @@ public final class ClaimChains {
   private final List<ChainDescriptor> files;
   private final Optional<AccountKey> payer;
 
-  /** Creates the chains. {@code payer} is empty if the caller makes no plan. */
+  /**
+   * Creates access to the chains that the files describe. {@code payer} is the key whose account
+   * pays for planned transactions; it is empty if the caller only reads.
+   */
   public ClaimChains(Chains chains, List<ChainDescriptor> files, Optional<AccountKey> payer) {
     this.chains = chains;
     this.files = List.copyOf(files);
@@ -126,8 +129,9 @@ public final class ClaimChains {
   }
 
   /**
-   * Like {@link #release}, for a payout that the user has not named. Its cost is limited, because
-   * anyone can send the payer a token whose code burns gas.
+   * Returns the payer's plan to release a delayed payout that the user has not asked for by name,
+   * or why it cannot be released. The plan's cost is limited, because any account can send the
+   * payer a token whose code burns gas.
    */
   Claimable releaseUnselected(Payout payout) throws IOException {
     TokenPlanner chain = planner(payout.chain()).tokenBridge();
@@ -147,8 +151,9 @@ public final class ClaimChains {
 
   /**
    * Returns a transfer's waiting refunds if the chain is its source, and otherwise its waiting
-   * payout. A chain that numbers its payouts can have several with the transfer's index, so those
-   * that differ from the transfer's payload, if that is known, are left out.
+   * payout. On a chain that identifies payouts by numbers, several payouts can have the transfer's
+   * index. If the transfer's payload is known, the payouts whose token, amount or account differs
+   * from it are therefore left out.
    */
   public List<Payout> payouts(RsmId chain, TransferEntry transfer) throws IOException {
     List<Payout> found =

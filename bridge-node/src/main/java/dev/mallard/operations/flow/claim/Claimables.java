@@ -67,7 +67,10 @@ public record Claimables(ClaimChains chains) {
     void run() throws IOException;
   }
 
-  /** Adds a search's failure to the findings, so that the other searches still run. */
+  /**
+   * Runs a search. If it fails, adds a note of the failure to {@code found} instead of throwing, so
+   * that the other searches still run.
+   */
   private static void attempt(Search search, String missed, List<Claimable> found) {
     try {
       search.run();
@@ -100,8 +103,9 @@ public record Claimables(ClaimChains chains) {
     for (StreamId outgoing : List.of(stream, stream.reverse())) {
       found.addAll(claims(outgoing, transfer));
       for (Payout payout : chains.payouts(outgoing.source(), transfer.get())) {
-        // A refund on the source needs no further check: it has been compared with the transfer
-        // already, or its chain's record names it by the transfer's ID.
+        // A refund on the source needs no further check that it belongs to this transfer. Either
+        // chains.payouts() has compared the two, or the source stores the refund under the
+        // transfer's ID.
         boolean isConfirmed = outgoing.equals(stream) || chains.matches(payout, transfer.get());
         found.add(isConfirmed ? chains.release(payout) : unconfirmed(payout, id));
       }
@@ -170,7 +174,8 @@ public record Claimables(ClaimChains chains) {
 
   /**
    * Returns the refusal to release a payout that has a transfer's index, but is not known to match
-   * that transfer. It may be forged, because a forged transfer has the index of a genuine one.
+   * that transfer. The index alone proves nothing: a forged transfer can have the same index as a
+   * genuine transfer.
    */
   private Claimable unconfirmed(Payout payout, MessageId id) throws IOException {
     String amount = TokenText.amount(chains.get(payout.chain()), payout.token(), payout.amount());

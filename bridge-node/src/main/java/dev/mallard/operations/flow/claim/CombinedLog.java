@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The entries of a source that prunes its blocks. It reads the delivered ones from the destination,
- * and the others from the source.
+ * The entries of a stream whose source chain prunes its blocks. This log reads the delivered
+ * entries from the destination chain, and the undelivered entries from the source.
  *
  * @param delivered how many entries the destination has accepted
  * @param count how many entries the source has sent
@@ -47,7 +47,10 @@ record CombinedLog(EntryLog source, long count, EntryLog destination, long deliv
       this.match = match;
     }
 
-    /** Continues down to an index, and returns why it could not. */
+    /**
+     * Continues the search in {@code log} down to index {@code first}, unless a match is found
+     * earlier. Returns the error's text if the log cannot be read, and otherwise empty.
+     */
     Optional<String> read(EntryLog log, long first) {
       if (found.isPresent() || next < first) {
         return Optional.empty();

@@ -35,7 +35,10 @@ public record ForgeryCheck(Chains chains, List<ChainDescriptor> files) {
     files = List.copyOf(files);
   }
 
-  /** Why a stream is not known to be genuine, with the code by which a user accepts that. */
+  /**
+   * A reason to suspect that a stream's Inbox has executed forged entries. A user can go on despite
+   * it by passing its {@code code} to {@code --accept}.
+   */
   public record Doubt(StreamId stream, QuoteCode code, String text) {
     public String refusal() {
       return text + ". To go on and risk paying forgers, add --accept " + code.id();
@@ -55,7 +58,8 @@ public record ForgeryCheck(Chains chains, List<ChainDescriptor> files) {
   }
 
   /**
-   * Fails if a new rate limit could let forgers take more than the present one.
+   * Fails if a new rate limit would let more be paid out than the present limit, while the stream
+   * that it limits may have forged entries. The user can accept that risk.
    *
    * @param isAccepted tells by its code whether the user accepts a risk
    */

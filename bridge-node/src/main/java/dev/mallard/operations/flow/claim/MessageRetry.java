@@ -52,7 +52,10 @@ public record MessageRetry(ClaimChains chains, MessageId id) {
     return Optional.empty();
   }
 
-  /** Explains an empty {@link #plan}. */
+  /**
+   * Returns the text that tells the user why there is nothing to retry, for when {@link #plan} has
+   * returned empty.
+   */
   public String describeNoRetry() {
     return keepsNoMessages()
         ? (chains.file(id.stream().source()).title() + " keeps no response to " + id)

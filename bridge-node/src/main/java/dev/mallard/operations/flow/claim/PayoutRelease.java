@@ -109,7 +109,10 @@ public final class PayoutRelease {
     }
   }
 
-  /** Returns whether the user has named the payouts, and none has been refused. */
+  /**
+   * Returns whether the user has selected payouts by a number or a transfer's ID, and no release
+   * has been refused.
+   */
   public boolean isNamedAndReady() {
     return isNamed() && !isRefused;
   }

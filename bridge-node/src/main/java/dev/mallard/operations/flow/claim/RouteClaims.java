@@ -111,9 +111,9 @@ record RouteClaims(ClaimChains chains) {
   }
 
   /**
-   * Reads what is owed after the transaction that records that a payout is refused. That
-   * transaction pays the payout instead if the token allows it again, so the state must be read
-   * again.
+   * Reads what is owed for a transfer after the transaction that records on chain that the token or
+   * the recipient refuses its payout. If the payout has become possible again, that transaction
+   * pays it instead, so its result is not known in advance.
    */
   private Claimable afterRecord(RoutedTransfer routed) throws IOException {
     Claimable next = of(routed);

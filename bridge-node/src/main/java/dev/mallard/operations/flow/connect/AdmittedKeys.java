@@ -12,8 +12,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The bridge keys that an administrator expects in the chains' first validator sets. A chain for
- * which a key is named may have no other. A chain for which none is named is not restricted.
+ * The bridge keys that an administrator expects in the chains' first validator sets. If any key is
+ * listed for a chain, that chain's first set may contain only listed keys. A chain without a listed
+ * key is not restricted.
  */
 public record AdmittedKeys(List<Entry> entries) {
   /**
@@ -41,8 +42,9 @@ public record AdmittedKeys(List<Entry> entries) {
   }
 
   /**
-   * Fails unless each key without a chain has registered on exactly one. Otherwise a validator of
-   * one chain could admit itself to the other, with any stake.
+   * Fails unless each key that is listed without a chain has registered as a validator on exactly
+   * one of the chains. Otherwise an expected validator of one chain could also register on the
+   * other chain, with any stake, and would count as expected there.
    */
   void requireUnambiguous(List<Deployment> chains) throws IOException {
     for (Entry entry : entries) {

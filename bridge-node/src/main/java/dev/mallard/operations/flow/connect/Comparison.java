@@ -229,9 +229,9 @@ public final class Comparison {
   }
 
   /**
-   * Warns if the Inbox's cap on trusting periods is above its default. That happens if the first
-   * validator set was registered with a later expiry than the default allows, and the raised cap
-   * then applies to all later sets.
+   * Warns if the Inbox's maximum trusting period, the longest time for which it accepts a validator
+   * set's certificates, is above the default. That happens if the first set was registered with a
+   * later expiry than the default allows. The raised maximum then applies to all later sets.
    */
   private void compareTrustingPeriod() throws IOException {
     Optional<BigInteger> longest = destination.inbox().setHistory(source.id()).raisedCap();

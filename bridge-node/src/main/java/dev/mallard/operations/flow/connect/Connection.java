@@ -260,8 +260,9 @@ public final class Connection {
   }
 
   /**
-   * Waits for a step that the other administrator's run plans only if it has the same chain files
-   * and options as this one, and warns the user of that.
+   * Returns a state that waits for an optional step of the other chain's administrator, such as
+   * setting a rate limit. That administrator's run plans the step only if it has the same chain
+   * files and options as this run, so the user is warned that the wait may never end.
    */
   private Outcome awaitOptionalStep(Deployment there, String step) {
     dialog.println(
@@ -295,7 +296,10 @@ public final class Connection {
     return Awaited.next(administered.getFirst());
   }
 
-  /** Fails if an Inbox holds an expired set, which no amount of waiting resolves. */
+  /**
+   * Fails if an Inbox holds an expired validator set. Waiting would not help, because the
+   * administrator must replace that set.
+   */
   private void requireUnexpired() throws IOException {
     for (Side side : List.of(first, second)) {
       if (SetVerdict.read(side.remote(), side.chain()).state() == SetVerdict.State.EXPIRED) {
@@ -416,9 +420,10 @@ public final class Connection {
   }
 
   /**
-   * Verifies the connection, links the gateways and, if requested, hands administration over to the
-   * councils. The hand-over happens only once this account's chains are fully connected, because
-   * the account then loses the right to connect them.
+   * Verifies the connection, tells the two ERC-7786 gateway contracts each other's address and, if
+   * requested, makes each chain's council of validators its administrator. That hand-over happens
+   * only once this account's chains are fully connected, because the account then loses the right
+   * to connect them.
    */
   private Result finish(TokenLink tokens, List<Finding> shown) throws IOException {
     boolean lacksSettings = printMissing(tokens.missingLimits(), "`mallard token add` for it");
@@ -514,7 +519,11 @@ public final class Connection {
     return dialog.execute(plans);
   }
 
-  /** Returns a warning for each chain whose escrow depends on one key. */
+  /**
+   * Returns a warning for each chain that has a single account as its administrator, or none. If
+   * the remote validator set expires and no administrator can replace it, the escrowed tokens stay
+   * locked forever.
+   */
   private Map<Side, String> escrowWarnings() throws IOException {
     Map<Side, String> warnings = new LinkedHashMap<>();
     for (Side side : List.of(first, second)) {

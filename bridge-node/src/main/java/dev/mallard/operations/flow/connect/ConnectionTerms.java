@@ -42,7 +42,10 @@ public record ConnectionTerms(
     }
   }
 
-  /** Reads the candidates of a chain, and marks those that these terms exclude. */
+  /**
+   * Reads the validators that have registered for a chain's first epoch, and marks those whose keys
+   * the administrator has excluded.
+   */
   Candidates candidates(Deployment chain) throws IOException {
     return chain.registry().candidates(excluded, admitted.on(chain));
   }
@@ -71,7 +74,10 @@ public record ConnectionTerms(
     }
   }
 
-  /** Fails if the set with which a chain's stream begins has a key that these terms exclude. */
+  /**
+   * Fails if the validator set with which a chain's stream begins has a bridge key that the
+   * administrator's choices rule out.
+   */
   void requireExpected(Deployment chain, Candidates set) throws IOException {
     Set<BridgeAddress> named = admitted.on(chain);
     for (BridgeAddress key : set.stakes().keySet()) {

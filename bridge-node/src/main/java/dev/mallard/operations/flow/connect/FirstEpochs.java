@@ -17,8 +17,9 @@ public final class FirstEpochs {
   private FirstEpochs() {}
 
   /**
-   * Begins each chain's first epoch if the administrator approves. It shows the candidates, or
-   * accepts only those that a review has shown.
+   * Begins each chain's first epoch if the administrator approves. Without a {@link Review}, it
+   * shows the validators that have registered. With a review, it fails unless they are the
+   * validators that the review has shown earlier.
    *
    * @param chains all chains of the connection that have a registry
    */
@@ -66,8 +67,9 @@ public final class FirstEpochs {
   }
 
   /**
-   * Fails unless a person reviews the candidates, or they are named. All named keys must take part,
-   * because the others would have a larger share than the administrator expects.
+   * Fails unless a person reviews the registered validators, or the administrator has listed their
+   * keys with {@code --admit}. Also fails if a listed key is missing, because the remaining
+   * validators would have a larger share of the stake than the administrator expects.
    */
   private static void requireVouchedFor(
       Deployment chain, Candidates candidates, Set<BridgeAddress> named, ConnectionTerms terms)
@@ -111,7 +113,10 @@ public final class FirstEpochs {
     }
   }
 
-  /** Fails if no chain knows the key, unless every first epoch has begun. */
+  /**
+   * Fails if a key that is to be excluded is registered on none of the chains, while some chain's
+   * first epoch is still to begin.
+   */
   private static void requireRegistered(List<Deployment> sides, BridgeAddress key)
       throws IOException {
     boolean isNeeded = false;

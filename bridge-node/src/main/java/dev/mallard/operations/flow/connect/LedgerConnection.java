@@ -8,7 +8,10 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 
-/** Connects a chain with contracts to a ledger, whose owner registers the chain separately. */
+/**
+ * Connects a chain that has the bridge's contracts to a ledger: a system without contracts, such as
+ * etcd. The ledger's owner registers the chain on the ledger separately.
+ */
 public record LedgerConnection(
     Planner admin, NamedTable ledger, ConnectionTerms terms, Dialog dialog) {
   /** Takes all steps that remain on the chain. */

@@ -10,8 +10,8 @@ import java.util.Optional;
 /** Chooses the price of messages between two chains, and refuses one that cannot work. */
 record Pricing(Side first, Side second, ConnectionTerms terms) {
   /**
-   * Checks the price before any transaction, and returns the exchange rate for the user to review,
-   * unless both prices are set.
+   * Checks the message price before any transaction is sent, and returns a sentence that states the
+   * exchange rate, for the user to review. Returns empty if both chains have a price already.
    */
   Optional<String> check() throws IOException {
     if (terms.weiPerGas().isPresent()
@@ -91,8 +91,9 @@ record Pricing(Side first, Side second, ConnectionTerms terms) {
   }
 
   /**
-   * Returns the exchange rate, or 1 if the user gave none. {@link #check} allows that only if both
-   * prices are set already, so the default has no effect.
+   * Returns the exchange rate between the two native tokens, or 1 if the user gave none. {@link
+   * #check} allows a missing rate only if both chains' prices are set already, so the default has
+   * no effect.
    */
   private BigDecimal coinValue() {
     return terms.coinValue().orElse(BigDecimal.ONE);

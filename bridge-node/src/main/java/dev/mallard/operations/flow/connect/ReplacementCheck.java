@@ -21,7 +21,8 @@ import java.util.Optional;
  */
 public record ReplacementCheck(Deployment local, Deployment remote, boolean acceptsUnchecked) {
   /**
-   * Returns the remote set of an epoch, and fails unless it is safe and repairs the stream.
+   * Returns the remote chain's validator set of an epoch. Fails unless the local Inbox can safely
+   * trust that set in place of its present set, and can then accept the stream's entries again.
    *
    * @param proofs the watchers' proofs of a forgery on the stream from the remote chain that are
    *     still in force

@@ -30,9 +30,9 @@ final class Review {
   private final Map<RsmId, Shown> shown = new HashMap<>();
 
   /**
-   * One chain's values at the start.
+   * One chain's validators and message price, as the administrator saw them when the wait began.
    *
-   * @param first the set that the other chain registers, which may be of an earlier epoch
+   * @param first the validator set that the other chain registers, which may be of an earlier epoch
    */
   private record Shown(Candidates current, Candidates first, BigInteger weiPerGas) {}
 
@@ -106,12 +106,18 @@ final class Review {
     verify(current(first.opposite()));
   }
 
-  /** Fails unless the candidates are those that were shown. */
+  /**
+   * Fails unless a chain's registered validators are those that the administrator saw when the wait
+   * began.
+   */
   void verify(Candidates candidates) throws Refusal {
     requireSame(of(candidates.chain()).current(), candidates);
   }
 
-  /** Fails unless a set that is about to be registered was shown. */
+  /**
+   * Fails unless a validator set that the other chain is about to register is the set that the
+   * administrator saw when the wait began.
+   */
   void verifyRegistration(StakeTable table) throws Refusal {
     Candidates first = of(table.rsm()).first();
     requireSame(first, Candidates.of(table, first.currency()));

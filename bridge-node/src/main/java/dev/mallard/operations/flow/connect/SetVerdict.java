@@ -99,10 +99,11 @@ public record SetVerdict(State state, BigInteger epoch, BigInteger firstEpoch) {
   }
 
   /**
-   * Returns whether the Inbox holds the source's set. A later expiry is rejected, because the Inbox
-   * could then trust keys whose stake has unbonded. An earlier expiry could let the administrator
-   * replace the expired set while holders cannot withdraw. It is therefore accepted only if it
-   * results from the Inbox's own cap on the trusting period.
+   * Returns whether the validator set in the Inbox equals the source's genuine set, and has an
+   * acceptable expiry. A later expiry than the genuine one is rejected, because the Inbox could
+   * then trust keys whose stake has unbonded. An earlier expiry could let the administrator replace
+   * the expired set while holders cannot withdraw. It is therefore accepted only if the Inbox has
+   * shortened it to the longest time for which it trusts any set.
    */
   private static boolean isGenuine(Deployment destination, TrustedSet held, NamedTable genuine)
       throws IOException {

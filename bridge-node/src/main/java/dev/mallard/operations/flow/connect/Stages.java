@@ -34,9 +34,9 @@ public final class Stages {
   private Stages() {}
 
   /**
-   * Fails with a remedy if either stream could not be opened, or could be blocked. A source that
-   * has already registered the other chain's validators is not checked, because its bundle limits
-   * can no longer change.
+   * Fails with a remedy if either stream could not be opened, or could be blocked by a bundle that
+   * its destination cannot accept. A source that has already registered the other chain's
+   * validators is not checked, because its limits on the size of bundles can no longer change.
    */
   public static void requireConnectable(Deployment one, Deployment other) throws IOException {
     requireStream(one, other);
@@ -117,8 +117,9 @@ public final class Stages {
   }
 
   /**
-   * Returns the remaining steps of the first stage. It compares the chains first, because the other
-   * administrator may have acted meanwhile.
+   * Returns the remaining steps of the first stage, which opens the stream. It first compares the
+   * two chains' records of each other, because the other chain's administrator may have acted
+   * meanwhile.
    */
   public static Plan planOpening(Planner local, Deployment remote, BigInteger weiPerGas)
       throws IOException {
@@ -126,7 +127,10 @@ public final class Stages {
     return local.outbox().open(remote, weiPerGas).remaining();
   }
 
-  /** Returns the remaining steps of the last stage. Both first epochs must be finalized. */
+  /**
+   * Returns the remaining steps of the last stage, which sets the message price and registers the
+   * remote TokenBridge and the tokens. Both chains' first epochs must be finalized.
+   */
   static Plan planLast(Side side, BigInteger weiPerGas, TokenLink tokens) throws IOException {
     Plan price = side.planner().outbox().setFirstPrice(side.remote(), weiPerGas);
     return tokens.planBinding(side.id()).stream().reduce(price, Plan::and).remaining();

@@ -164,8 +164,9 @@ public final class WaitingConnection {
         onPlanEnded();
         return end;
       } catch (IOException failure) {
-        // An unconfirmed EVM transaction may still be mined, so a retry could pay for it twice.
-        // Algorand rejects a repeated step at no cost, except a rate limit, which is set again.
+        // A failure is not retried if it has left an EVM transaction pending: that transaction may
+        // still be mined, so a retry could pay for the step twice. On Algorand a retry is safe. The
+        // chain rejects a repeated step at no cost, and a rate limit is simply set again.
         boolean isFinal =
             running
                 .filter(plan -> plan.blocksPayer(failure) || failure.getCause() instanceof Refusal)

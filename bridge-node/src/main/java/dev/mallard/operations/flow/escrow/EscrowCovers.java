@@ -109,7 +109,8 @@ public record EscrowCovers(Deployment local, Deployment remote) {
     if (!ValidatorSet.of(genuine.get().table()).members().equals(trusted.validators().members())) {
       return Slashable.nothing(Basis.FOREIGN_SET);
     }
-    // A forgery can be reported only if the remote Outbox knows this chain's Inbox.
+    // The forging validators can be slashed only by a report to their own chain, which is possible
+    // only if that chain's Outbox knows this chain's Inbox.
     if (remote
         .outbox()
         .opening(local.id())
@@ -118,7 +119,8 @@ public record EscrowCovers(Deployment local, Deployment remote) {
         .equals(BridgeAddress.ZERO)) {
       return Slashable.nothing(Basis.NOT_REPORTABLE);
     }
-    // Slashed keys still count towards a quorum of their set, but have nothing left to lose.
+    // Keys that were already slashed still count towards the stake that a certificate of their
+    // validator set needs, but have nothing left to lose.
     BigInteger left = trusted.validators().quorum().subtract(registry.slashed(trusted));
     return new Slashable(Basis.BONDS, Optional.of(wei(remote, left.max(BigInteger.ZERO))));
   }

@@ -143,8 +143,8 @@ public final class ChainGuide implements BridgeGuide {
   }
 
   /**
-   * Decodes a reason with the default family's decoder, because the Inboxes of all families use
-   * that encoding.
+   * Decodes the reason for a message's failure as EVM revert data, because the Inboxes of all chain
+   * families use that encoding.
    */
   @Override
   public Revert explain(Bytes data) {
@@ -152,8 +152,9 @@ public final class ChainGuide implements BridgeGuide {
   }
 
   /**
-   * Decodes a recipient's own reason, which the Inbox passes on unchanged. In some families it is
-   * plain text, and then the destination's family decodes it.
+   * Decodes the reason that a message's recipient has given for a failure, which the Inbox passes
+   * on unchanged. On some chain families it is plain text, and then the destination's family
+   * decodes it.
    */
   @Override
   public Revert explain(RsmId destination, Bytes data) {

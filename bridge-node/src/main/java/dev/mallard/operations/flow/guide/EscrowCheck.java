@@ -32,7 +32,10 @@ record EscrowCheck(
     IoFunction<RsmId, Optional<Deployment>> chains,
     BridgeAddress token,
     Optional<BridgeAddress> route) {
-  /** Returns the refusal of a deposit, if the escrow is short. */
+  /**
+   * Returns a finding that refuses the deposit if the escrow holds less of the token than it owes;
+   * otherwise empty.
+   */
   Optional<Finding> run() throws IOException {
     if (!(route.isPresent() ? isLockShort(route.get()) : isBridgeShort())) {
       return Optional.empty();
@@ -124,8 +127,9 @@ record EscrowCheck(
   }
 
   /**
-   * Returns whether the debt exceeds the funds. A payout between the reads of the debt and the
-   * funds would look like a shortfall, so the debt is then read again.
+   * Returns whether the amount owed exceeds the funds. A payout between the two reads lowers the
+   * funds after the debt was read, and would look like a shortfall. If the debt seems higher, it is
+   * therefore read again.
    */
   private static boolean exceeds(ReadLimit.Read<BigInteger> debt, ReadLimit.Read<BigInteger> funds)
       throws IOException {

@@ -69,8 +69,9 @@ public record GasQuote(Optional<GasOffer> offer, List<String> obstacles) {
   }
 
   /**
-   * Returns the offer for a recipient that lacks gas. A pool that cannot be read only leaves the
-   * transfer without an offer.
+   * Returns a gas pool's offer of enough native tokens for a transfer's recipient to send the
+   * tokens back. If a pool cannot be read, the result has no offer, and the transfer can still be
+   * quoted.
    *
    * @param needed the cost of sending the tokens back at current prices
    */
@@ -127,7 +128,10 @@ public record GasQuote(Optional<GasOffer> offer, List<String> obstacles) {
             + ", including all fees.");
   }
 
-  /** Returns the quote of a purchase without a transfer. */
+  /**
+   * Returns the quote for buying the destination's native token on its own, without a token
+   * transfer.
+   */
   Quote toQuote() {
     if (offer.isPresent()) {
       return Quote.ofPurchase(offer.get());
@@ -139,7 +143,10 @@ public record GasQuote(Optional<GasOffer> offer, List<String> obstacles) {
             "Try again later, or fund the account in another way."));
   }
 
-  /** Returns the warning of a recipient that lacks gas. */
+  /**
+   * Returns the warning that a transfer's recipient has too little of the destination's native
+   * token to pay for gas.
+   */
   Finding warning(ChainDescriptor source, ChainDescriptor destination, BigInteger needed) {
     return QuoteCode.RECIPIENT_WITHOUT_GAS.warning(
         ("The recipient lacks gas on " + destination.label())

@@ -127,7 +127,10 @@ final class OverdueSearch {
     return age;
   }
 
-  /** Returns a search's warning, or a recent one if it has failed or is slow. */
+  /**
+   * Waits for a search, and returns its warning of an overdue message, if it has found any. If the
+   * search fails or is slow, returns the result of a recent search instead, or else empty.
+   */
   Optional<Finding> await(SharedRead.Run<Optional<Finding>> run, Duration wait) {
     try {
       return searches.await(run, wait);

@@ -79,7 +79,10 @@ final class QuoteReads {
             nanoClock);
   }
 
-  /** Returns the check of a deposit's escrow. The token must be one that can cross. */
+  /**
+   * Returns the shared check of whether the escrow of a deposit's token holds all that it owes. The
+   * token must be transferable between the two chains.
+   */
   synchronized SharedRead<Optional<Finding>> escrow(TransferRequest deposit) {
     SharedRead<Optional<Finding>> read =
         escrows.computeIfAbsent(

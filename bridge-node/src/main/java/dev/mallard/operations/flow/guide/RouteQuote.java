@@ -34,9 +34,11 @@ record RouteQuote(Quote.Route terms, long limitSeconds, List<Finding> warnings) 
       " After that, a node or any account must release it, which costs gas there.";
 
   /**
-   * Reads both contracts' roles, and the source's limit.
+   * Reads the terms and warnings of a transfer over a token route, from the roles in the route's
+   * two contracts and from their rate limits.
    *
-   * @param sent the amount without its dust, in the source's unit
+   * @param sent the amount in the source's unit, without the remainder that the destination's
+   *     decimals cannot represent
    */
   static RouteQuote read(
       RoutePair pair,
@@ -89,8 +91,9 @@ record RouteQuote(Quote.Route terms, long limitSeconds, List<Finding> warnings) 
   }
 
   /**
-   * Refuses an amount that the source's rate limit could not refund, which is one above {@code
-   * TokenRoute.sendMax}. A route of release 0.5.0 would take such an amount.
+   * Refuses an amount that could not be refunded if the transfer failed, because the refund would
+   * exceed what the rate limit on the source admits ({@code TokenRoute.sendMax}). A route of
+   * release 0.5.0 would accept that amount itself.
    */
   private static Optional<Finding> checkRefund(RoutePair.End from, RsmId to, BigInteger sent)
       throws IOException {
@@ -190,7 +193,10 @@ record RouteQuote(Quote.Route terms, long limitSeconds, List<Finding> warnings) 
         "Choose a route from /v1/deployment or `mallard token list`.");
   }
 
-  /** Replaces the remedy for a token that the TokenBridge cannot carry, if a route can. */
+  /**
+   * Returns the refusal of a token that the TokenBridge cannot carry. If an open token route
+   * carries that token, the refusal's remedy is changed to name the route.
+   */
   static Finding advise(
       Finding refusal, BridgeAddress token, Deployment source, Deployment destination) {
     try {

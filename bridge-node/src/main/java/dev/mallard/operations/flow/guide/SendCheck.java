@@ -79,8 +79,9 @@ public final class SendCheck implements AutoCloseable {
   /**
    * Returns a transfer's quote with all findings.
    *
-   * @param mayBuyGas whether the destination counts as unchecked if the recipient's need for gas is
-   *     unknown
+   * @param mayBuyGas whether the caller may buy gas for the recipient. If so, and it is unknown
+   *     whether the recipient needs gas, the quote reports that the destination could not be
+   *     checked
    * @throws IOException if the source cannot be read, or an RPC serves other contracts
    */
   public Quote transfer(TransferRequest request, boolean mayBuyGas) throws IOException {
@@ -264,8 +265,9 @@ public final class SendCheck implements AutoCloseable {
                         .await(one.entries(), wait)
                         .map(fault -> diverged(fault, isDeposit)));
         if (isGenuine) {
-          // A failure of the check for a reorg is only a warning. Any account can hide the
-          // certified block by delivering through a contract, and that must not close the bridge.
+          // If the check for a reorg cannot run, that is only a warning. The check needs the block
+          // that the last certificate names. Any account can hide that certificate by delivering
+          // through a contract, and must not be able to block transfers that way.
           var _ =
               check(
                   QuoteCode.STREAM_UNCHECKED,
@@ -281,9 +283,10 @@ public final class SendCheck implements AutoCloseable {
     }
 
     /**
-     * Adds a read's finding, or that it has failed, and returns true if there is neither.
+     * Runs a read and adds its finding, if any. If the read fails, adds a finding about that
+     * failure. Returns true if nothing was added.
      *
-     * @param isRequired whether a failure refuses
+     * @param isRequired whether a failed read refuses the request, instead of causing a warning
      */
     private boolean check(
         QuoteCode code,

@@ -110,7 +110,9 @@ public final class SharedRead<T> {
     return earlier.get();
   }
 
-  /** Returns the last result, unless it is too old to stand in for another. */
+  /**
+   * Returns the result of the last successful read, unless it is older than {@code fallbackTtl}.
+   */
   public Optional<T> recent() {
     return Optional.ofNullable(completed)
         .filter(last -> nanoClock.getAsLong() - last.atNanos() < fallbackTtl.toNanos())

@@ -117,10 +117,10 @@ public final class TokenDirectory {
   }
 
   /**
-   * Joins a token's forms on all chains into one entry of the directory. The origin chain's
-   * metadata takes precedence, unless it has none, as for a destroyed asset. A token that is no
-   * numbered asset is left out if its decimals are unknown, or if it has neither a symbol nor a
-   * wrapped token.
+   * Joins an original token and its wrapped tokens on all chains into one entry of the directory.
+   * The origin chain's metadata takes precedence, unless it has none, as for a destroyed asset. A
+   * token that exists on no chain with numbered assets, such as Algorand, is left out if its
+   * decimals are unknown, or if it has neither a symbol nor a wrapped token.
    */
   private Optional<Token> join(TokenId id, Map<RsmId, LocalToken> places) {
     Map<Deployment, LocalToken> ordered = new LinkedHashMap<>();

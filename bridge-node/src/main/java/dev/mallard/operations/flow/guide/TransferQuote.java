@@ -257,7 +257,8 @@ public final class TransferQuote {
           .quoteArrival(request, outbound);
     } finally {
       outbound.awaitReads();
-      // The source's failure takes precedence over the destination's result.
+      // Rethrows any failure of the source's background reads, which takes precedence over whatever
+      // the destination has returned.
       var _ = outbound.cost().get();
       var _ = outbound.trust().get();
     }

@@ -57,9 +57,10 @@ public final class TrustWarnings {
             .ifPresent(readyAt -> warnings.add(announced(set, readyAt, isDeposit)));
       }
     }
-    // The source's last validator set that the destination has confirmed has expired. If the
-    // destination could be read, an expiry there is reported above. If it shows none, it has a
-    // later set whose confirmation has not arrived, which stops only deposits.
+    // The newest of the source's validator sets that the destination has confirmed has expired. If
+    // the destination was read and its Inbox's set has expired too, that is reported above. If the
+    // Inbox's set is still valid, the destination has a later set, whose confirmation has not
+    // reached the source yet. That stops only deposits.
     if (onSource.ownSetExpiredAt().isPresent()
         && onDestination.map(set -> isDeposit && !set.isExpired()).orElse(true)) {
       warnings.add(unconfirmed(onSource, isDeposit));
@@ -71,9 +72,10 @@ public final class TrustWarnings {
   }
 
   /**
-   * Like {@link #of}, for a token route. A route refuses every transfer while the source's last
-   * validator set that the destination has confirmed is expired. Unlike the TokenBridge, it then
-   * also refuses to send to the chain that locks the token.
+   * Returns a token route's warnings about outdated contracts, expired validator sets and announced
+   * replacements. They differ from those of {@link #of} if the newest of the source's validator
+   * sets that the destination has confirmed has expired. The TokenBridge then refuses only
+   * deposits, but a route refuses every transfer, even to the chain that locks the token.
    */
   static List<Finding> ofRoute(SetTrust onSource, SetTrust onDestination, boolean isDeposit) {
     List<Finding> warnings = new ArrayList<>(of(onSource, Optional.of(onDestination), isDeposit));

@@ -64,8 +64,8 @@ public record ArrivalGasCheck(StreamId stream, Map<Kind, Long> needs) {
   }
 
   /**
-   * Returns the finding of one direction. There is none if the contracts' default gas suffices on
-   * the destination.
+   * Returns the finding on whether payouts from {@code source} get enough gas on {@code
+   * destination}. The list is empty if the contracts' default gas suffices there.
    */
   public static List<Finding> check(Deployment source, Deployment destination) throws IOException {
     ArrivalGasCheck check =
@@ -75,7 +75,10 @@ public record ArrivalGasCheck(StreamId stream, Map<Kind, Long> needs) {
     return finding(check.stream(), check.onSource(source)).stream().toList();
   }
 
-  /** Reads the settings on the source. It sends no request if all defaults suffice. */
+  /**
+   * Reads the arrival gas that each sending contract on the source gives its payouts. It sends no
+   * request if every contract's default gas suffices on the destination.
+   */
   public List<Reading> onSource(Deployment source) throws IOException {
     List<Reading> readings = new ArrayList<>();
     if (needs.containsKey(Kind.TOKEN_BRIDGE)
@@ -186,7 +189,10 @@ public record ArrivalGasCheck(StreamId stream, Map<Kind, Long> needs) {
     return new Reading(carrier, gas, needs.getOrDefault(carrier.kind(), 0L), isFromEntry);
   }
 
-  /** Joins a stream's readings into one finding, which is a warning if any is short. */
+  /**
+   * Joins the gas values of a stream's sending contracts into one finding, which is a warning if
+   * any contract gives its payouts less gas than they need.
+   */
   public static Optional<Finding> finding(StreamId stream, List<Reading> readings) {
     if (readings.isEmpty()) {
       return Optional.empty();

@@ -39,8 +39,9 @@ public record ContractFacts(
   }
 
   /**
-   * Reads the connected chains, and the addresses that are still unknown. The remote TokenBridges
-   * are left out unless the deployment was opened with the right local one.
+   * Returns these facts with the present list of connected chains, and with the addresses that were
+   * still unknown, as the contracts record them. The remote TokenBridges' addresses are read only
+   * if {@code local} was opened with the correct address of the local TokenBridge.
    */
   public ContractFacts update(Deployment local, NodeConfig config) throws IOException {
     Map<RsmId, BridgeAddress> tokenBridges = new HashMap<>(bridges);

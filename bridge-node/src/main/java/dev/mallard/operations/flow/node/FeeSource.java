@@ -35,7 +35,10 @@ public final class FeeSource {
     });
   }
 
-  /** While the source is unreachable, returns the values that were last read, if any. */
+  /**
+   * Reads the source chain's fee share and message price. While that chain is unreachable, returns
+   * the values that were last read, if any.
+   */
   private Optional<LossNote.ChainInputs> readSource() {
     try {
       lastSource = Optional.of(source.read(chain -> side(chain, destination.id())));

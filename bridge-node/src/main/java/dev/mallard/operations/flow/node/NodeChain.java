@@ -132,12 +132,12 @@ public final class NodeChain {
   }
 
   /**
-   * Opens the deployment for a check. If it has a {@link #file}, the check reports a wrong chain id
-   * as a finding.
+   * Opens the deployment for a caller that will run its checks. If it has a {@link #file}, opening
+   * does not verify the chain id, so that those checks can report a wrong id as a finding.
    *
-   * @throws MismatchException if the contracts are too new, if a remote endpoint has another
-   *     deployment, or if one serves another chain and none works; a node's own endpoints have
-   *     separate checks
+   * @throws MismatchException if the contracts are too new, if a remote chain's endpoint has
+   *     another deployment, or if an endpoint serves another chain and no endpoint works; a node's
+   *     own endpoints have separate checks
    */
   public Deployment openUnchecked(Chains chains) throws IOException {
     IOException failure = noEndpoint();

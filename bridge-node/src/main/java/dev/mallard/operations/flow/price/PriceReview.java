@@ -78,7 +78,10 @@ public final class PriceReview {
     return List.copyOf(directions);
   }
 
-  /** Returns the reasons why an unattended run does not set a price in full. */
+  /**
+   * Returns a sentence for each price that {@code mallard price --unattended} does not move all the
+   * way to its target, with the reason.
+   */
   public List<String> holds() {
     return List.copyOf(holds);
   }

@@ -47,9 +47,10 @@ public final class PriceTarget {
   }
 
   /**
-   * Plans the steps towards a derived price. They never move the range of allowed prices, so the
-   * schedule may end short of the target. A move would warn holders, and restart the waiting period
-   * of an announced replacement of a validator set.
+   * Plans the steps towards a message price that was derived from gas prices. They never move the
+   * Outbox's range of allowed prices, so the schedule may end short of the target. Moving that
+   * range would raise a warning for token holders, and would restart the waiting period of an
+   * announced replacement of a validator set.
    */
   public static PriceChange plan(StreamPrice stream, Price target) {
     Price present = stream.price();

@@ -16,12 +16,18 @@ public record RangeNotice(RsmId source, RsmId destination, PriceRange range, Ins
       "; repeated moves can make leaving unaffordable, so holders who do not trust the"
           + " administrator should return wrapped tokens to their origin chain";
 
-  /** Returns the warning, with advice for holders if tokens can have crossed. */
+  /**
+   * Returns the warning that the range of allowed prices has moved. It includes advice for token
+   * holders if tokens can have been transferred over the connection.
+   */
   public Notice moved(boolean hasTokens) {
     return notice("moved at " + time, hasTokens ? HOLDER_ADVICE : "");
   }
 
-  /** Returns the warning for a move that may instead have been the first setting of the range. */
+  /**
+   * Returns the warning for a change of the range of allowed prices, if the RPC cannot tell whether
+   * the range was moved or set for the first time.
+   */
   public Notice setOrMoved() {
     return notice(
         "was first set or moved at "

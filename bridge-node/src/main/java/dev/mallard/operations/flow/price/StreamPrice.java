@@ -49,8 +49,9 @@ public record StreamPrice(
     return new StreamPrice(
         source,
         destination,
-        // Without the destination's validator set, the terms recommend the present messageGas, so
-        // the extra gas for new state must not be added to it.
+        // If the source lacks the destination's validator set, its terms recommend the messageGas
+        // that is already set. Only a value that was computed from both sets may be raised by the
+        // gas for creating new state.
         source.inbox().stream(destination.id()).isConnected()
             ? terms.covering(source.inbox().gasNeedsAhead(), destination.inbox().gasNeedsAhead())
             : terms,

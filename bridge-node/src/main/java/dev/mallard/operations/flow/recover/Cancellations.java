@@ -63,9 +63,9 @@ final class Cancellations {
   /** Returns the cancellations, the most valuable and urgent first. */
   static List<RecoveryStep> of(RecoverySide side, RecoverySide.Forged forged) {
     Cancellations all = new Cancellations(side, forged);
-    // Cancellations that are already proposed to the council are kept. New payouts change the best
-    // division, so otherwise validators would each propose other ranges, and none would get enough
-    // votes.
+    // Cancellations that are already proposed to the validators' council are kept as they are. Each
+    // new forged payout changes the best division into ranges. If the division were redone, each
+    // validator would propose other ranges, and no proposal would get enough votes.
     side.proposals().forEach(proposal -> all.adopt(proposal.call()));
     while (!all.open.isEmpty()) {
       all.addNext(forged.hasRanges() ? PAYOUTS_MAX : 1);

@@ -29,10 +29,11 @@ public record RouteAttention(
     String text) {
 
   /**
-   * Returns the routes on a stream's destination that need their issuer. A route that cannot be
-   * read is named too.
+   * Returns the token routes on a stream's destination whose issuer must act because of a forgery.
+   * A route that cannot be read is included too.
    *
-   * @param isForged whether the stream has a forgery that no rewind has undone
+   * @param isForged whether the stream has forged entries that have not been undone by setting the
+   *     Inbox back
    */
   public static List<RouteAttention> find(
       Deployment source, Deployment destination, boolean isForged) {

@@ -227,9 +227,9 @@ public final class Runbook {
   }
 
   /**
-   * Adds the steps that hold the refunds of forged transfers on the source. Once a pause runs out,
-   * the guardian cannot pause again for a while, so a running pause is prolonged while a forgery
-   * can still cause refunds.
+   * Adds the steps that keep the source from paying the refunds of forged transfers. Once a pause
+   * runs out, the guardian cannot pause again for a while, so a running pause is prolonged while a
+   * forgery can still cause refunds.
    */
   private void holdSource() {
     boolean isOpen = facts.reverse().trustedUntil().isPresent();

@@ -45,8 +45,8 @@ public record BridgedAsset(
   }
 
   /**
-   * Returns the form of the wrapped token on a chain. If that token exists already, the form keeps
-   * its decimals.
+   * Returns the name, symbol and decimals that the wrapped token has or will have on a chain. If
+   * that token exists already, the result keeps its decimals.
    */
   Wrapping formOn(Planner destination) throws IOException {
     TokenRules rules = destination.deployment().family().traits().tokenRules();

@@ -11,7 +11,10 @@ public interface LimitChoices {
    */
   Map<BridgedAsset, LimitChoice> choose(List<BridgedAsset> tokens);
 
-  /** Says in the imperative whether limits will be set, without amounts. */
+  /**
+   * Returns a phrase in the imperative that tells the user whether rate limits will be set. It
+   * names no amounts.
+   */
   default String describe() {
     return "set a rate limit for each token in both directions";
   }

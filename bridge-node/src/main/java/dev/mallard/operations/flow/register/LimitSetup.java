@@ -98,7 +98,10 @@ public final class LimitSetup {
       return to.deployment().family().traits().tokenRules().canStore(rate);
     }
 
-    /** Converts the user's capacity, if any. */
+    /**
+     * Converts the capacity that the user has chosen into a rate limit in the unit of the chain
+     * that enforces it. Returns empty if the user gave no capacity.
+     */
     Optional<Rate> chosen(LimitChoice choice) throws IOException {
       if (choice.capacity().isEmpty()) {
         return Optional.empty();
@@ -177,8 +180,9 @@ public final class LimitSetup {
     }
     Rate rate = chosen.get();
     Change registration = direction.registration();
-    // The change is planned before the reads below. If another run sets the limit too late for
-    // those reads to see it, the change still notices that call.
+    // The change is created before the reads below, because it searches for setLimit calls only
+    // from the block of its creation on. If another run sets the limit too late for those reads to
+    // see it, the change therefore still finds that call.
     Change change = direction.set(registration, rate, direction.describe(rate, choice));
     if (!registration.call().isDone()) {
       changes.add(change);

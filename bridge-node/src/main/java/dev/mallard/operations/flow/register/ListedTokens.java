@@ -43,7 +43,10 @@ final class ListedTokens {
     }
   }
 
-  /** Returns the tokens whose metadata is known, from themselves or from their wrapped tokens. */
+  /**
+   * Returns the tokens whose name, symbol and decimals are known, either from the token itself or
+   * from its wrapped token.
+   */
   List<BridgedAsset> assets() {
     return List.copyOf(assets);
   }
@@ -72,8 +75,9 @@ final class ListedTokens {
   }
 
   /**
-   * Plans the origin chain's steps, and fails if they would open deposits that arrive in a wrong
-   * unit.
+   * Plans the origin chain's calls that allow deposits of the tokens. Fails if a token's existing
+   * wrapped token assumes other decimals than the original has, because deposits would then arrive
+   * in a wrong unit.
    */
   List<Plan> planDeposits() throws IOException {
     boolean isBound = origin.deployment().tokenBridge().peer(destination.id()).isPresent();

@@ -40,8 +40,9 @@ public final class TokenSetup {
   /**
    * The planned registration of a token.
    *
-   * @param changes for each destination, the calls that raise too low an arrival gas and create the
-   *     wrapped token; then the calls that register the token on its origin chain
+   * @param changes for each destination, the call that raises the gas with which transfers are
+   *     executed there, if it is too low, and the call that creates the wrapped token; then the
+   *     calls that register the token on its origin chain
    */
   public record Addition(BridgedAsset asset, List<Change> changes) {
     public Addition {

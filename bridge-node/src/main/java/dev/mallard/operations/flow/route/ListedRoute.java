@@ -102,7 +102,10 @@ public record ListedRoute(List<Contract> at) {
     return routes;
   }
 
-  /** Returns the first name and the first symbol that its tokens report. */
+  /**
+   * Returns the name and symbol of the route's token. Each is taken from the first of the route's
+   * chains on which the token reports it.
+   */
   public TokenMetadata token() {
     return at.stream().map(Contract::token).reduce(TokenMetadata.UNKNOWN, TokenMetadata::or);
   }

@@ -93,7 +93,11 @@ public record RoutePair(End source, End destination) {
                     + ", or not linked there: see `mallard route status`"));
   }
 
-  /** Returns whether a route without a verifier would revert with {@code AboveLimit}. */
+  /**
+   * Returns whether a token route's rate limit would refuse to pay this amount, with the error
+   * {@code AboveLimit}. That applies only to a route without a verifier, the account that can
+   * confirm larger payouts.
+   */
   public static boolean isAboveLimit(Optional<LimitBucket> limit, BigInteger amount) {
     return amount.signum() > 0 && limit.map(bucket -> bucket.hasLongestDelay(amount)).orElse(true);
   }
@@ -105,8 +109,9 @@ public record RoutePair(End source, End destination) {
   }
 
   /**
-   * Returns whether a transfer counts as a deposit, which is checked more strictly. It does not if
-   * the tokens go to the chain that locks them, which holders may always try.
+   * Returns whether a transfer counts as a deposit, which is checked more strictly before it is
+   * sent. Every transfer does, except a return of tokens to the chain that locks them, which
+   * holders may always try.
    */
   public boolean isDeposit() {
     return !source.link.isLocking();

@@ -154,7 +154,11 @@ public record RoutedTransfer(RoutePair pair, RouteTransfer transfer) {
     };
   }
 
-  /** Returns whether a payout needs only the verifier's confirmation and a release. */
+  /**
+   * Returns whether a transfer's payout waits on a token route that is not paused and has a
+   * verifier, the account that confirms that payouts are genuine. The payout then needs only that
+   * confirmation, and a transaction that releases it.
+   */
   public boolean isVerifying(Stage stage) throws IOException {
     RoutePair.End end = pair.destination();
     return stage instanceof PayoutWaits

@@ -48,7 +48,10 @@ public interface AccountHistory {
         .with(() -> executed(label).isPresent() || step.isDone().holds(), step.work());
   }
 
-  /** Like {@link #once(Step, String)}, for a plan's last steps. */
+  /**
+   * Gives the labels to the plan's last steps, in order. Each of these steps then counts as done if
+   * an earlier run has executed it.
+   */
   default Plan once(Plan plan, List<String> labels) {
     List<Step> steps = new ArrayList<>(plan.steps());
     int index = steps.size() - labels.size();

@@ -184,7 +184,10 @@ final class Blockers {
     announced.add(pooled.id());
   }
 
-  /** Refuses a transaction that could execute in addition to the one whose place it should take. */
+  /**
+   * Fails if a new transaction that is meant to replace an earlier transaction could execute in
+   * addition to it.
+   */
   static void requireExclusive(TransactionRecord earlier, SignedTransaction next, Kind kind)
       throws IOException {
     String text = "the plan has changed, but the earlier " + earlier.describe();

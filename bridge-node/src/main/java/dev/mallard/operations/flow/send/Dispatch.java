@@ -17,8 +17,10 @@ public interface Dispatch<U, R> {
     /**
      * Begins to submit the transaction.
      *
-     * @param isLabelled whether its step has a label, and so is distinct from any equal transaction
-     * @param urgent the source of the run's nonces, if the run is urgent
+     * @param isLabelled whether its step has a label, which identifies an action that must happen
+     *     once. The transaction is then distinct from any other with the same content
+     * @param urgent the source of the run's nonces, if the run must send ahead of the account's
+     *     pending transactions
      */
     Dispatch<?, R> dispatch(boolean isLabelled, Optional<UrgentNonces> urgent);
   }
@@ -64,8 +66,8 @@ public interface Dispatch<U, R> {
     void take(UrgentNonces.Choice choice);
 
     /**
-     * Returns the port with which to queue behind the pending transaction, if the failure means
-     * that it could not be outbid.
+     * Returns the port with which to send this transaction behind the account's pending one, if the
+     * failure means that the pending transaction could not be outbid.
      */
     Optional<TransactionPort<U>> portBehind(IOException failure);
 

@@ -56,10 +56,11 @@ public final class Executor implements AutoCloseable {
   private boolean isComplete;
 
   /**
-   * The step that is being taken.
+   * The step of a plan that the executor is taking.
    *
-   * @param progress receives its lines of progress; if empty, each chain keeps its receiver
-   * @param sent collects the ids of its executed transactions
+   * @param progress receives the step's progress lines; if empty, each chain's present receiver of
+   *     such lines stays in use
+   * @param sent collects the ids of the step's executed transactions
    */
   private record Turn(
       Step step, boolean isGuarded, Optional<Consumer<String>> progress, List<String> sent) {}
@@ -181,7 +182,10 @@ public final class Executor implements AutoCloseable {
     return repeats.ending().isPresent();
   }
 
-  /** Returns the outcome of a command that {@link #hasEnded}. All its plans get that outcome. */
+  /**
+   * Returns the outcome of a command that has nothing to do because of a file that an earlier run
+   * has exported ({@link #hasEnded}). All its plans get that outcome.
+   */
   public Execution ending() {
     return repeats.ending().orElseThrow();
   }
@@ -250,9 +254,10 @@ public final class Executor implements AutoCloseable {
   }
 
   /**
-   * Executes the whole work of a command that would refuse or redo that work when repeated. If the
-   * plan is exported, {@link #hasEnded} is true for the later run that finds it executed. The
-   * plan's last step must send one transaction.
+   * Executes a plan that is its command's whole work, for a command that would refuse or redo that
+   * work when repeated. If the plan is exported for offline signing, a later run that finds its
+   * transaction on chain ends at once ({@link #hasEnded}). The plan's last step must send one
+   * transaction.
    */
   public Execution executeLast(Plan plan) throws IOException {
     exports.markLastPlan();
@@ -480,9 +485,9 @@ public final class Executor implements AutoCloseable {
       return new Execution.Executed(List.of(tracker.broadcast(port, recorded)));
     } catch (TransactionPort.Dropped dropped) {
       if (rival.isPresent() && !invocation.isUrgent()) {
-        // The earlier transaction with this nonce may have been mined instead, so the command
-        // stops. Throwing the original reason would cause an attempt with the next nonce, without
-        // the step's checks.
+        // The new transaction may have been dropped because the earlier transaction with its nonce
+        // was mined, so the command stops. Throwing the original reason would instead cause another
+        // attempt with the next nonce, without repeating the step's checks.
         user.tellProgress(String.valueOf(dropped.getMessage()));
         throw repeats.stalePlan(rival.get());
       }

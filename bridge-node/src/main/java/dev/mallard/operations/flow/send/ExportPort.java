@@ -43,11 +43,11 @@ public interface ExportPort<U> {
   boolean fits(List<TransactionRecord> batch) throws IOException;
 
   /**
-   * Returns the transaction with its status on chain. The status says that it can still execute
-   * only if it is safe to hand out its file again.
+   * Returns an exported transaction with its status on chain. The status says that it can still
+   * execute only if it is safe to hand out its file again.
    *
-   * @param claims assigns an execution on chain to this record, where equal transactions cannot be
-   *     told apart
+   * @param claims assigns an execution on chain to this record, for the case that several records
+   *     have transactions with the same content, which the chain cannot tell apart
    */
   TransactionRecord lookUp(TransactionRecord exported, Claims claims) throws IOException;
 
@@ -67,8 +67,8 @@ public interface ExportPort<U> {
   List<String> instructions(Path file, List<TransactionRecord> batch);
 
   /**
-   * Assigns each execution on chain to one record, so that two equal payments do not both count it
-   * as theirs.
+   * Assigns each execution on chain to one record. If two recorded payments have the same content,
+   * one execution must not count for both.
    */
   @FunctionalInterface
   interface Claims {

@@ -102,8 +102,9 @@ final class Exports {
   }
 
   void markLastPlan() {
-    // A payment is never marked as the last plan, because a repeat with its idempotency key must go
-    // on reporting the payment.
+    // Marking the plan as last makes the run that finds its transaction on chain end the command.
+    // That is never done for a payment, because every repeat with its idempotency key must go on
+    // reporting the payment.
     isLastPlan = !invocation.isPayment();
   }
 
@@ -125,9 +126,10 @@ final class Exports {
   }
 
   /**
-   * Looks up an earlier run's exported transactions. Returns the command's outcome if they have
-   * completed it, or if a payment's file may still execute. The user is pointed to any other file
-   * only later, once its steps have been checked again.
+   * Looks up an earlier run's exported transactions on chain. Returns the command's outcome if they
+   * have completed the command, or if a payment's file may still execute. If the file of any other
+   * step is outstanding, the user is pointed to it only later, once its steps have been checked
+   * again.
    */
   Optional<Execution> resume(TransactionPort<?> sending, RunRecord run) throws IOException {
     ExportPort<?> port = sending.exporter().orElseThrow();
@@ -195,9 +197,9 @@ final class Exports {
   }
 
   /**
-   * Returns whether the user has given up an exported file with {@code --discard}. Signed copies
-   * cannot be recalled, so a file that expires can be discarded only after that, unless its
-   * execution would be harmless.
+   * Returns whether the user has given up an exported file with {@code --discard}. Signed copies of
+   * a file cannot be recalled. If its transactions expire, the file can therefore be discarded only
+   * once they have expired, unless executing them would be harmless.
    */
   private boolean discards(ExportPort<?> port, TransactionRecord found) throws Refusal {
     if (!invocation.export().flatMap(ExportRequest::discarded).equals(Optional.of(name(found)))) {

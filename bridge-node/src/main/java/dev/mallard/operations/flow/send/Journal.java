@@ -94,7 +94,11 @@ final class Journal {
     return true;
   }
 
-  /** Returns whether earlier runs share this run's record, so that it says what they have paid. */
+  /**
+   * Returns whether this run continues a record that earlier runs may have written, because it has
+   * an idempotency key or has taken over an unfinished run. That record then shows what those runs
+   * have paid.
+   */
   synchronized boolean isContinued() {
     return isTakenOver || invocation.key().isPresent();
   }
@@ -201,9 +205,9 @@ final class Journal {
 
   /**
    * Registers a run as the owner of a transaction's newest id, and returns whether the run may
-   * count that transaction as its own. Equal transactions with one nonce have the same id, which
-   * must not count as two payments. Any other step only works towards a state, so it does not
-   * matter which run has sent it.
+   * count that transaction as its own. If two runs sign the same content with the same nonce, their
+   * transactions have the same id, which must not count as two payments. For a step that is no
+   * payment, it does not matter which run has sent it, because only the resulting state counts.
    */
   synchronized boolean claim(RunRecord run, TransactionRecord transaction) throws IOException {
     if (!transaction.sender().hasNonces()) {

@@ -31,7 +31,10 @@ final class LabelledSteps {
   /** What became of each transaction, by its run's key and its first id. */
   private final Map<String, Fate> fates = new LinkedHashMap<>();
 
-  /** A transaction, and whether its execution would complete its step in this run. */
+  /**
+   * An earlier run's transaction with its status. {@code isBinding} says whether this run honours
+   * it, which it does if the transaction is a payment or is recent.
+   */
   private record Fate(TransactionRecord transaction, boolean isBinding) {}
 
   LabelledSteps(Tracker tracker) {

@@ -135,8 +135,9 @@ final class Repeats implements EarlierRuns {
   }
 
   /**
-   * Returns the earlier transaction that the account's next one must replace, if any. If it can no
-   * longer execute, it may have been mined since the planning, and a run that is not urgent fails.
+   * Returns the earlier run's transaction that the account's next transaction must replace, if
+   * there is any. If the earlier transaction can no longer execute, it may have been mined since
+   * the planning. The plan may then be outdated, so this method fails, unless the run is urgent.
    */
   Optional<TransactionRecord> superseded(TransactionPort<?> port) throws IOException {
     Optional<TransactionRecord> earlier = blockers.superseded(port.sender());
@@ -150,7 +151,10 @@ final class Repeats implements EarlierRuns {
     throw stalePlan(earlier.get());
   }
 
-  /** Returns the failure of a plan that an earlier transaction may have outdated. */
+  /**
+   * Returns the error for a plan that may be outdated, because an earlier run's transaction may
+   * have executed since the planning.
+   */
   IOException stalePlan(TransactionRecord earlier) {
     resumed.remove(earlier.sender());
     return new IOException(

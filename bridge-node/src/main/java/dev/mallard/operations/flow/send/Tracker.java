@@ -10,9 +10,10 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * Sends and looks up recorded transactions, and records what it learns.
+ * Sends and looks up recorded transactions, and writes their status to the run's record.
  *
- * @param ticket the run's place among the urgent runs of its process, if it is urgent
+ * @param ticket the run's place in the {@link UrgentQueue} of its process, if the run must send
+ *     ahead of pending transactions, as a pause must
  */
 record Tracker(
     Journal journal,
@@ -23,8 +24,8 @@ record Tracker(
   static final Duration STUCK_AGE = Duration.ofMinutes(1);
 
   /**
-   * How long to wait for an Algorand transaction that the node's pool does not show. In these few
-   * rounds, one that only another node holds can reach a block.
+   * How long to wait for an Algorand transaction that the chain node's pool does not show. If only
+   * another chain node holds the transaction, this time suffices for it to reach a block.
    */
   private static final Duration RELAY_TIME = Duration.ofSeconds(15);
 
@@ -78,7 +79,9 @@ record Tracker(
     }
   }
 
-  /** Gives an open transaction time to execute before a step is planned in its place. */
+  /**
+   * Gives an earlier run's pending transaction time to execute, before its step is planned again.
+   */
   void await(TransactionPort<?> port, Place place) throws IOException {
     TransactionRecord found = journal.get(place);
     boolean isPooled = found.status() == Status.POOLED;

@@ -65,10 +65,11 @@ public interface TransactionPort<U> {
   /**
    * Signs a transaction, and sends nothing.
    *
-   * @param earlier a transaction that may still execute. The result outbids it if that is possible,
-   *     or else is that transaction if it makes the same calls, or else is an ordinary new one
-   * @param collisions how many earlier results have had the id of another record's transaction. If
-   *     there was one, a detail is changed at random to get a new id
+   * @param earlier a transaction that may still execute. If possible, the result replaces it by
+   *     offering higher fees. Otherwise the result is {@code earlier} itself if both make the same
+   *     calls, or else an ordinary new transaction
+   * @param collisions how many earlier results of this method have had the id of another record's
+   *     transaction. If any has, a detail is changed at random to get a new id
    */
   SignedTransaction sign(U unsigned, Optional<TransactionRecord> earlier, int collisions)
       throws IOException;
@@ -103,9 +104,9 @@ public interface TransactionPort<U> {
   TransactionRecord send(TransactionRecord transaction, Recorder replacements) throws IOException;
 
   /**
-   * Returns the transaction with its current status on chain. Sends nothing. If the transaction has
-   * a label, and an equal one with another id has finally used its nonce, that one is returned as
-   * its newest version.
+   * Returns the transaction with its current status on chain. Sends nothing. A transaction that
+   * makes the same call, but has another id, may have used its nonce in a final block. If the given
+   * transaction has a label, that other transaction is returned as its newest version.
    */
   TransactionRecord lookUp(TransactionRecord transaction) throws IOException;
 
@@ -117,11 +118,14 @@ public interface TransactionPort<U> {
   /**
    * An account on a network.
    *
-   * @param hasNonces whether its transactions execute in the order of their slots, one in each
+   * @param hasNonces whether the account's transactions have nonces, so that they execute in order
+   *     and only one can use each nonce
    */
   record Sender(String network, String address, boolean hasNonces) {}
 
-  /** Durably records a transaction that has a new version. */
+  /**
+   * Durably records a transaction that has a new version, such as a replacement with higher fees.
+   */
   @FunctionalInterface
   interface Recorder {
     /** Returns false, and records nothing, if that version belongs to another record. */

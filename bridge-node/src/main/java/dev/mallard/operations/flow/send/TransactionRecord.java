@@ -41,8 +41,8 @@ public record TransactionRecord(
      */
     GUARDED,
     /**
-     * Like {@link #PLAIN}, for a payment. No other record may count one of its transaction ids as
-     * its own payment.
+     * The transaction is a payment. Any later run may send it again and raise its fees, as for
+     * {@link #PLAIN}, but no other record may count one of its transaction ids as its own payment.
      */
     PAYMENT
   }
@@ -124,7 +124,10 @@ public record TransactionRecord(
     return with(next, id);
   }
 
-  /** Returns this transaction with the status of the given version. */
+  /**
+   * Returns this transaction with another status, and with the id of the version to which that
+   * status applies. Each replacement with higher fees is a version with its own id.
+   */
   public TransactionRecord with(Status next, String version) {
     return new TransactionRecord(
         sender, step, payment, label, kind, sentMillis, checkpoints, signed, next, version);
@@ -140,7 +143,9 @@ public record TransactionRecord(
         sender, step, payment, label, kind, millis, checkpoints, signed, status, id);
   }
 
-  /** Returns this transaction with other versions. */
+  /**
+   * Returns this record with another signed transaction, such as a replacement with higher fees.
+   */
   public TransactionRecord with(SignedTransaction replaced) {
     return new TransactionRecord(
         sender,

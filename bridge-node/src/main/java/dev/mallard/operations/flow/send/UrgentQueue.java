@@ -140,9 +140,9 @@ public final class UrgentQueue {
     }
 
     /**
-     * Returns whether another run's transaction may keep its nonce, ahead of this run's. A failed
-     * run no longer raises its fees, so its transaction may stay only briefly, and only if it has
-     * priority over this run.
+     * Returns whether this run must leave a nonce to another run's transaction. An active run keeps
+     * its nonce, unless only this run has priority. A failed run no longer raises its fees, so its
+     * transaction keeps the nonce only briefly, and only if it has priority over this run.
      */
     private boolean yieldsTo(Ticket other) {
       return other.isActive

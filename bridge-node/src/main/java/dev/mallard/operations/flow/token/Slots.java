@@ -11,7 +11,10 @@ import java.util.List;
  * destination rejects any further transfer that would have to wait, which is then refunded.
  */
 public record Slots(RsmId from, RsmId to, long free) {
-  /** Returns the directions between a catalog's chains that have such a bound. */
+  /**
+   * Returns how many more payouts can be delayed, for each direction between a catalog's chains in
+   * which the destination limits their number.
+   */
   public static List<Slots> read(TokenCatalog catalog) throws IOException {
     List<Slots> slots = new ArrayList<>();
     for (Deployment to : catalog.chains()) {

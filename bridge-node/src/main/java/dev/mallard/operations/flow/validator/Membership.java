@@ -19,7 +19,10 @@ public record Membership(Deployment chain, RegistryPlanner planner, BridgeAddres
     return chain.registry().outlook(Optional.of(subject));
   }
 
-  /** Plans to leave at the end of the epoch, and warns if the cap on leaving stake affects that. */
+  /**
+   * Plans to leave the validator set at the end of the epoch. Warns if the remaining stake would be
+   * below the minimum that a new epoch needs.
+   */
   public Plan planLeave(Consumer<String> warnings) throws IOException {
     Plan leaving = planner.planLeave();
     EpochOutlook outlook = outlook();

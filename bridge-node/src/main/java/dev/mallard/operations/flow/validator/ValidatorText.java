@@ -225,12 +225,19 @@ public final class ValidatorText {
     return lines;
   }
 
-  /** Returns whether a member's unbonding period may still become shorter without a request. */
+  /**
+   * Returns whether a former validator's unbonding period may still become shorter by itself. That
+   * happens once no connected chain trusts its key, unless the registry shortens the period only on
+   * request.
+   */
   private boolean mayUnbondSooner(Member member) {
     return member.isTrusted() && !outlook.traits().shortensUnbondingOnRequest();
   }
 
-  /** Returns how to shorten the unbonding period, where that needs a request. */
+  /**
+   * Returns advice on repeating {@code mallard validator leave} to shorten the unbonding period, if
+   * the registry shortens it only on request.
+   */
   private Optional<String> shortening(Member own) {
     if (outlook.traits().shortensUnbondingOnRequest() && own.isTrusted() && !own.isSlashed()) {
       return Optional.of(

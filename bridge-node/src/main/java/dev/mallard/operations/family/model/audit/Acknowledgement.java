@@ -8,7 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An operator's statement that a token has a known shortfall, which an audit then expects.
+ * An operator's statement that a known amount of a token's backing is missing. An audit then
+ * expects exactly that shortfall, and does not fail because of it.
  *
  * @param amount the whole shortfall, in the token's smallest unit on its origin chain
  */

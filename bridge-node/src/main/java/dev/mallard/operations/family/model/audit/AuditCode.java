@@ -45,7 +45,10 @@ public enum AuditCode implements FindingCode {
   WEAK_RATE_LIMIT,
   /** The escrow is worth more than the stake that can be slashed for it. */
   ESCROW_UNCOVERED,
-  /** Compares a shortfall with the amount that the user has acknowledged. */
+  /**
+   * The finding compares the amount that is missing from a token's backing with the amount that the
+   * user has acknowledged as lost.
+   */
   ACKNOWLEDGEMENT,
   WRITE_OFF,
 

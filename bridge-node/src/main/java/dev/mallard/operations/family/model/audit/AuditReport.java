@@ -137,7 +137,10 @@ public record AuditReport(
       return Currency.EVM.withSymbol(nativeUnit).exact(wei);
     }
 
-    /** Like {@link #format}, rounded down as {@link Currency#balance} describes. */
+    /**
+     * Formats an amount of the chain's native token, given with 18 decimals, and rounds it down as
+     * {@link Currency#balance} describes.
+     */
     public String formatRounded(BigInteger wei) {
       return Currency.EVM.withSymbol(nativeUnit).balance(wei);
     }
@@ -273,9 +276,10 @@ public record AuditReport(
     }
 
     /**
-     * Returns the escrow plus void payouts, minus the wrapped supply and the amounts in flight. The
-     * result should be zero; a forged payout makes it negative, and a transfer that was neither
-     * paid nor refunded makes it positive.
+     * Returns by how much the escrow exceeds the wrapped supply plus the amounts in flight. Delayed
+     * payouts that were undone after a forgery count as escrow. The result should be zero; a forged
+     * payout makes it negative, and a transfer that was neither paid nor refunded makes it
+     * positive.
      */
     public BigInteger difference() {
       return origin
@@ -286,9 +290,10 @@ public record AuditReport(
     }
 
     /**
-     * Returns how much of what holders are owed in this token has no backing: a negative {@link
-     * #difference}, plus what is missing from the TokenBridge's balance. Deposits and redemptions
-     * do not change it. A frozen or unknown balance is not missing.
+     * Returns how much of what holders are owed in this token has no backing. That is the escrow's
+     * deficit (a negative {@link #difference}), plus what the TokenBridge's balance lacks of what
+     * it owes. Deposits and redemptions do not change it. A balance that is frozen or unknown does
+     * not count as missing.
      */
     public BigInteger unbacked() {
       return origin.missing().add(difference().negate().max(BigInteger.ZERO));

@@ -40,7 +40,10 @@ public record RouteAccounts(
     Map<Hash32, Long> rejections,
     Omitted omitted) {
 
-  /** Returns these accounts with other payments, and with the total of those that wait. */
+  /**
+   * Returns a copy with another list of payouts and refunds, the total amount of those that still
+   * wait, and another account of the records that the audit has left out.
+   */
   public RouteAccounts with(List<Payment> all, BigInteger waiting, Omitted left) {
     return new RouteAccounts(
         address,
@@ -94,7 +97,10 @@ public record RouteAccounts(
       Optional<String> balanceFailure,
       BigInteger owed,
       BigInteger waiting) {
-    /** Returns the amount that is known to be missing. */
+    /**
+     * Returns by how much the contract's balance is below what it owes; zero if the balance is
+     * unknown.
+     */
     public BigInteger shortfall() {
       return owed.subtract(balance.orElse(owed)).max(BigInteger.ZERO);
     }

@@ -58,9 +58,10 @@ public record RouteReport(
   public record Limit(BigInteger capacity, BigInteger perSecond) {}
 
   /**
-   * A payout or refund that waits.
+   * A token route's payout or refund that waits.
    *
-   * @param readyAt empty while it awaits the verifier
+   * @param readyAt when it may be released; empty until the route's verifier account has confirmed
+   *     that it is genuine
    * @param forged whether the other chain's records contradict it
    */
   public record Waiting(
@@ -90,7 +91,7 @@ public record RouteReport(
     return new TokenMetadata("", symbol, OptionalInt.of(decimals));
   }
 
-  /** Describes the limit in words. */
+  /** Describes the route's rate limit in words. */
   public String describeLimit() {
     return limit
         .map(set ->

@@ -11,8 +11,9 @@ import java.util.Optional;
  * @param chain the token's origin chain
  * @param token its address there; zero for the native token
  * @param amount in the token's smallest unit on that chain
- * @param value the text of the {@link Acknowledgement} for this amount; empty for an unacknowledged
- *     shortfall while a forgery is open or the audit is incomplete
+ * @param value the command-line value with which an operator can acknowledge this amount as lost
+ *     ({@link Acknowledgement}). For a shortfall that is not acknowledged yet, it is empty while a
+ *     forgery is unresolved or the audit is incomplete
  */
 public record Shortfall(
     String symbol,

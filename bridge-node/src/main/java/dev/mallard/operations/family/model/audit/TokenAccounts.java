@@ -47,8 +47,9 @@ public record TokenAccounts(
     boolean canRewind,
     long voidUntil) {
   /**
-   * Returns the waiting payouts that the remote chain has caused. They include unfunded refunds,
-   * which become payable when the cancellation of another payout refills the escrow.
+   * Returns the waiting payouts that the remote chain has caused. They include refunds that wait
+   * because the escrow was too low to pay them. Those become payable when the cancellation of
+   * another payout refills the escrow.
    */
   public List<Payout> waitingFrom(RsmId remote) {
     return Stream.concat(

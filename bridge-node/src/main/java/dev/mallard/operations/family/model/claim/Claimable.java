@@ -26,7 +26,10 @@ public sealed interface Claimable {
    * @param why a sentence that gives the reason
    */
   record Blocked(String why) implements Claimable {
-    /** Returns a step that is due on a chain where the key has no account. */
+    /**
+     * Returns the result for a transfer whose next transaction is due, but on a chain where the
+     * user's key has no account.
+     */
     public static Blocked byKey(MessageId id, String chain) {
       return new Blocked(
           "The next step for " + id + " is due, but " + ClaimText.missingAccount(chain) + ".");
@@ -34,8 +37,9 @@ public sealed interface Claimable {
   }
 
   /**
-   * A token route's refund or payout whose next transaction the route would refuse now. The
-   * TokenBridge's are {@link Blocked} instead, because scripts rely on exit code 0 for them.
+   * A token route's refund or payout whose next transaction the route would refuse now. A refund or
+   * payout of the TokenBridge is reported as {@link Blocked} in that case, because scripts rely on
+   * exit code 0 for it.
    *
    * @param why a sentence that gives the reason
    */

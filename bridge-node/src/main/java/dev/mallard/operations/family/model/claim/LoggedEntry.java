@@ -9,7 +9,10 @@ import dev.mallard.stake.StreamId;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
-/** An entry of a stream, with the accumulator after it. */
+/**
+ * An entry of a stream, with the stream's accumulator after it: the running hash of all entries up
+ * to and including this entry.
+ */
 public record LoggedEntry(StreamId stream, OutboxEntry entry, Hash32 acc) {
   /** The first payload byte of a cancellation, as defined in SystemPayload.sol. */
   private static final int CANCELLATION = 6;
@@ -28,12 +31,18 @@ public record LoggedEntry(StreamId stream, OutboxEntry entry, Hash32 acc) {
     return new KeccakAccumulator().entryHash(stream, entry);
   }
 
-  /** Returns the hash of the entry that this one cancels, if it is a cancellation. */
+  /**
+   * If this entry reports a cancelled payout, returns the hash of the entry that had caused that
+   * payout; otherwise empty.
+   */
   public Optional<Hash32> cancelled() {
     return cancelledBy(entry);
   }
 
-  /** Returns {@link #cancelled} for an entry whose accumulator is unknown. */
+  /**
+   * If the given entry reports a cancelled payout, returns the hash of the entry that had caused
+   * that payout; otherwise empty.
+   */
   public static Optional<Hash32> cancelledBy(OutboxEntry entry) {
     Bytes payload = entry.payload();
     return entry.has(OutboxEntry.SYSTEM)

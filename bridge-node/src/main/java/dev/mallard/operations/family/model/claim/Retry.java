@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param obstacle why the plan would fail now
  */
 public record Retry(String name, Optional<String> obstacle, Plan plan) {
-  /** Returns the name of a response. */
+  /** Returns the phrase by which texts refer to a message's response, with the IDs of both. */
   public static String responseName(MessageId message, MessageId response) {
     return "the response to " + message + " (message " + response + ")";
   }

@@ -1,4 +1,7 @@
-/** Claims, waiting payouts and retries. */
+/**
+ * The values that describe what an account can still collect or retry: refunds of cancelled
+ * payouts, delayed payouts and failed messages.
+ */
 @NullMarked
 package dev.mallard.operations.family.model.claim;
 

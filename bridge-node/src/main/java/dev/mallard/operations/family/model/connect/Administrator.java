@@ -27,8 +27,9 @@ public sealed interface Administrator {
   record None() implements Administrator {}
 
   /**
-   * Returns a sentence, without a capital letter or a full stop, if this administrator puts a
-   * chain's escrow at risk once the remote validator set expires.
+   * Returns a warning if this administrator is a single account, or absent. An expired remote
+   * validator set might then never be replaced, which would lock the chain's escrow forever. The
+   * warning has no capital letter or full stop.
    */
   default Optional<String> escrowRisk(RsmId chain, RsmId remote) {
     String expiry = "if the validator set of " + chainLabel(remote) + " expires there";
@@ -46,7 +47,10 @@ public sealed interface Administrator {
     };
   }
 
-  /** Returns a clause that says how to end the {@link #escrowRisk}, if a command can. */
+  /**
+   * Returns a clause that names the command which makes the validators' council the administrator
+   * in place of a single account. Returns empty if there is no such account or no council.
+   */
   default Optional<String> remedy() {
     return this instanceof Account account && account.hasCouncil()
         ? Optional.of("`mallard connect --hand-over` makes the council the administrator")

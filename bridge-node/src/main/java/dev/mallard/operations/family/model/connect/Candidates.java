@@ -83,7 +83,10 @@ public record Candidates(
     return included().stream().map(Candidate::stake).reduce(BigInteger.ZERO, BigInteger::add);
   }
 
-  /** Fails unless a candidate is included, and the included stake reaches the floor. */
+  /**
+   * Fails unless at least one candidate is not excluded, and these candidates' total stake reaches
+   * {@code floor}, the minimum with which an epoch can begin.
+   */
   public void requireStake(BigInteger floor) throws IOException {
     if (included().isEmpty()) {
       throw new Refusal(chainLabel(chain) + " has no validators yet: they must register first");
@@ -97,7 +100,10 @@ public record Candidates(
     }
   }
 
-  /** Fails unless the keys and stakes that are about to be activated are the included ones. */
+  /**
+   * Fails unless the keys and stakes with which the first epoch is about to begin are exactly those
+   * of the candidates that are not excluded.
+   */
   public void requireUnchanged(Map<BridgeAddress, BigInteger> after) throws Refusal {
     requireUnchanged(after, "Review them with --dry-run, then repeat this command");
   }

@@ -19,10 +19,13 @@ public record SourceLimits(
     boolean isFree,
     Backlog backlog) {
   /**
-   * The messages behind which a validator set update may have to wait ([OUT-6]).
+   * The bound on the undelivered messages behind which a validator set update may have to wait
+   * ([OUT-6]).
    *
-   * @param isCountedInFees whether {@code messagesMax} holds only at a price above zero
-   * @param secondsToArrive the time from the end of the longest epoch until its set expires
+   * @param isCountedInFees whether the Outbox measures these messages by their fees, so that {@code
+   *     messagesMax} holds only at a price above zero
+   * @param secondsToArrive the time that an update has to arrive: from the end of the longest
+   *     possible epoch until that epoch's validator set expires
    */
   public record Backlog(long messagesMax, boolean isCountedInFees, long secondsToArrive) {}
 }

@@ -14,7 +14,10 @@ public final class DefaultRules {
   public static final Duration EPOCH_MIN = Duration.ofHours(6);
   public static final Duration EPOCH_MAX = Duration.ofDays(7);
 
-  /** The trusting period, which is the longest that a StakeRegistry accepts. */
+  /**
+   * The trusting period: how long another chain accepts the certificates of a validator set. This
+   * is the longest period that a StakeRegistry allows.
+   */
   public static final Duration TRUSTING_PERIOD = Duration.ofDays(30);
 
   /** How long a bond stays slashable once no other chain trusts its key. */

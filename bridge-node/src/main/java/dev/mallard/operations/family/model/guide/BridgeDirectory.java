@@ -159,8 +159,9 @@ public record BridgeDirectory(
    * A token route's contract on one chain.
    *
    * @param token zero for the native token
-   * @param destinations the chains with which it is linked in both directions
-   * @param closed those of them to which it takes no new transfer
+   * @param destinations the chains whose route contract and this contract name each other as
+   *     counterparts
+   * @param closed those destinations to which this contract takes no new transfer
    */
   public record RouteEnd(
       RsmId chain,

@@ -44,7 +44,10 @@ public record EscrowCover(
     STAKING_MODULE,
     /** The remote chain is a system without contracts, such as etcd, and has no bonds. */
     LEDGER,
-    /** The remote Outbox does not know this chain's Inbox yet, so no forgery can be reported. */
+    /**
+     * The remote Outbox does not know this chain's Inbox yet, so a forgery cannot be reported
+     * there, and no stake can be slashed for it.
+     */
     NOT_REPORTABLE,
     /**
      * The validator set that the Inbox trusts is not the one that the remote chain's StakeRegistry

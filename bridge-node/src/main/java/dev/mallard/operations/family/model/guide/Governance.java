@@ -21,7 +21,7 @@ public record Governance(String version, List<Notice> notices) {
     notices = List.copyOf(notices);
   }
 
-  /** The subject of a notice, in descending order of urgency. */
+  /** The subject of a governance warning ({@link Notice}), in descending order of urgency. */
   public enum Kind {
     /** The administrator has announced that it will replace a remote validator set. */
     REPLACEMENT,
@@ -41,8 +41,9 @@ public record Governance(String version, List<Notice> notices) {
      */
     REWIND,
     /**
-     * A remote validator set has expired, or is about to; or this chain's last set that the remote
-     * chain has confirmed has expired.
+     * A remote validator set that this chain trusts has expired, or is about to. The kind also
+     * applies if the newest of this chain's own sets that the remote chain has confirmed has
+     * expired.
      */
     EXPIRY,
     /**
@@ -85,12 +86,12 @@ public record Governance(String version, List<Notice> notices) {
    */
   public record Notice(Kind kind, Optional<RsmId> remote, Optional<Instant> time, String text) {
     /**
-     * The remaining trusting period below which an expiry is reported. A healthy stream renews its
-     * validator set much earlier.
+     * A remote validator set's expiry is reported once less than this time remains. A healthy
+     * stream renews its validator set much earlier.
      */
     public static final Duration EXPIRY_WARNING = Duration.ofDays(3);
 
-    /** Returns the notice that a remote validator set has expired, or is about to. */
+    /** Returns the warning that a remote validator set has expired, or is about to. */
     public static Notice expiry(RsmId remote, Instant end, boolean isExpired) {
       return new Notice(
           Kind.EXPIRY,
@@ -105,8 +106,8 @@ public record Governance(String version, List<Notice> notices) {
     }
 
     /**
-     * Returns the notice that a chain's last validator set that the remote chain has confirmed has
-     * expired.
+     * Returns the warning that a chain's own validator set has expired: the newest set whose
+     * arrival the remote chain has confirmed.
      *
      * @param hasTokens whether the connection carries tokens
      */
@@ -122,7 +123,7 @@ public record Governance(String version, List<Notice> notices) {
     }
   }
 
-  /** Returns the notices of the given kind. */
+  /** Returns the governance warnings of the given kind. */
   public List<Notice> of(Kind kind) {
     return notices.stream().filter(notice -> notice.kind() == kind).toList();
   }

@@ -35,7 +35,7 @@ public record OldContracts(String version, List<String> weaknesses) {
         .toList();
   }
 
-  /** Returns the governance notice that lists the weaknesses. */
+  /** Returns one governance warning that lists all the weaknesses. */
   public Notice notice() {
     String text = "the contracts are version " + version + ": " + String.join("; ", weaknesses);
     return new Notice(Kind.WEAKNESS, Optional.empty(), Optional.empty(), text);

@@ -141,8 +141,9 @@ public record Quote(
   }
 
   /**
-   * Returns a copy in which failures become risks that the user can accept, except those that leave
-   * no transaction to send.
+   * Returns a copy in which findings that refuse the request become risks, which the user can
+   * override with {@code --accept}. A finding stays an error if no transaction can be built because
+   * of it.
    */
   public Quote withOverrides() {
     if (price.isEmpty() && gas.isEmpty()) {
@@ -202,7 +203,8 @@ public record Quote(
   /**
    * The terms of a transfer over a token route. The components are JSON fields.
    *
-   * @param awaitsVerifier whether the payout would wait for the route's verifier
+   * @param awaitsVerifier whether the payout would wait until the route's verifier account has
+   *     confirmed that the transfer is genuine
    * @param trust a sentence that says whom the token's holders trust
    * @param refund a sentence that says how a failed transfer is refunded
    */

@@ -87,14 +87,20 @@ public record StreamWarning(StreamId stream) {
         "Choose another recipient.");
   }
 
-  /** Refuses to pay a contract without calling it. */
+  /**
+   * Returns the finding that refuses a transfer to a contract which is not notified of the tokens'
+   * arrival, and may be unable to move them.
+   */
   public Finding contract(String recipient) {
     return QuoteCode.RECIPIENT_IS_A_CONTRACT.risk(
         recipient + " is a contract, and is not notified when tokens arrive.",
         "Unless it can transfer them on " + chainLabel(stream.destination()) + ", they are lost.");
   }
 
-  /** Refuses to pay an address that may have no owner on the destination. */
+  /**
+   * Returns the finding that refuses a transfer to an address which is a contract on the source but
+   * not on the destination, where it may have no owner.
+   */
   public Finding onlyOnSource(String recipient) {
     return QuoteCode.RECIPIENT_ONLY_ON_SOURCE.risk(
         (recipient + " is a contract on " + chainLabel(stream.source()))

@@ -85,7 +85,10 @@ public record DeliveryTotals(
     return BigInteger.valueOf(messages * messageGas + gasLimits + chargedBytes * byteGas);
   }
 
-  /** Converts fees that were read from entries, which state them in the source's smallest unit. */
+  /**
+   * Returns a copy whose fees are converted from the source's smallest unit, in which entries state
+   * them, to wei (10^-18 native tokens).
+   */
   public DeliveryTotals withFeesFrom(Currency source) {
     BigInteger wei =
         feesWei.multiply(BigInteger.TEN.pow(Amounts.NATIVE_DECIMALS - source.decimals()));

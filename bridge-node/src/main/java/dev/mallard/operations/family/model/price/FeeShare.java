@@ -30,8 +30,10 @@ public enum FeeShare {
   }
 
   /**
-   * Returns the share of a stream whose source has this share. An Outbox can reward a delivery's
-   * submitter only if the destination's receipts name that submitter.
+   * Returns the share of a fee that pays for a delivery on one stream, given that the source's
+   * contracts offer this share and the destination's offer {@code destination}. An Outbox can
+   * reward a delivery's submitter only if the destination's receipts name that submitter. Otherwise
+   * all validators share the fee by stake.
    */
   public FeeShare towards(FeeShare destination) {
     return destination == BY_STAKE ? BY_STAKE : this;

@@ -14,7 +14,7 @@ import java.util.Map;
  * @param receiptGas what the receipt of a failed message from this chain costs beyond that estimate
  */
 public record GasNeeds(Map<Carrier.Kind, Long> raisedArrivalGas, long failureGas, long receiptGas) {
-  /** The needs of a chain for which the contracts' own figures suffice. */
+  /** The gas figures of a chain on which the contracts' default gas and own estimates suffice. */
   public static final GasNeeds DEFAULT = new GasNeeds(Map.of(), 0, 0);
 
   /**

@@ -5,12 +5,13 @@ import dev.mallard.operations.family.model.Plan;
 import java.util.List;
 
 /**
- * One step of a price schedule, as one account can contribute to it.
+ * One scheduled change of a stream's message price, with what one account can do to make it or vote
+ * for it.
  *
- * @param preparation what an account with a role must do before the change can be planned, such as
- *     producing a block on an idle chain
+ * @param preparation what an account that may make or vote on the change must do before it can be
+ *     planned, such as producing a block on an idle chain
  * @param competing the council's open proposals for the stream's price, if they were searched for
- *     and the account would make a new one
+ *     and the account would make a new proposal
  */
 public record PriceCall(Change change, List<Plan> preparation, List<Proposal> competing) {
 

@@ -81,7 +81,8 @@ public record PriceSchedule(Price wanted, List<Step> steps, Price reached) {
           step.movesRange()
               ? new PriceBounds(state.range().movedTowards(price), time, Optional.of(time))
               : new PriceBounds(state.range(), time, state.rangeSetAt());
-      // Moving the range sends an entry; from then on, changes must be a day apart.
+      // Moving the range of allowed prices sends an entry on the stream. Once a stream has an
+      // entry, price changes must be a day apart.
       waits |= step.movesRange();
       price = step.price();
       steps.add(step);

@@ -27,11 +27,14 @@ public record RecoveryFacts(
     Reverse reverse) {
 
   /**
-   * What the contracts allow. Unless noted, this is about the destination's.
+   * The properties of the contracts that affect a recovery. Unless noted, they are those of the
+   * destination's contracts.
    *
    * @param hasTokens whether tokens can have crossed the connection
-   * @param canRewind false for version 1, which also has no notice
-   * @param paysAfterExpiry whether stored forgeries stay payable once the set has expired
+   * @param canRewind whether the Inbox can be set back to its last genuine delivery; false for
+   *     version 1, which also has no waiting period before a validator set is replaced
+   * @param paysAfterExpiry whether stored forgeries stay payable once the forging validator set has
+   *     expired
    * @param hasTinyLimits whether every token has the smallest rate limit, so that every payout
    *     waits; read only where stored forgeries are payable
    */
@@ -59,12 +62,18 @@ public record RecoveryFacts(
       OptionalLong forgedSet,
       List<StandingProof> proofs,
       boolean isRewinding) {
-    /** Returns whether the chains themselves show a forgery that no rewind has undone. */
+    /**
+     * Returns whether comparing the two chains shows a forgery that has not been undone: the Inbox
+     * has a delivery or a validator set that the source never had.
+     */
     public boolean hasDiverged() {
       return anchor.isPresent() || forgedSet.isPresent();
     }
 
-    /** Returns whether the chains or a watcher's proof show such a forgery. */
+    /**
+     * Returns whether the two chains, or a watcher's recorded evidence, show a forgery that has not
+     * been undone.
+     */
     public boolean isForged() {
       return hasDiverged() || !proofs.isEmpty();
     }
@@ -91,15 +100,16 @@ public record RecoveryFacts(
   public record ForgedEntry(long index, String transaction) {}
 
   /**
-   * The source's validators.
+   * What is known about the source's validators, some of which have signed false certificates.
    *
    * @param slashable the signers of false certificates who still have a bond
    * @param firstUnbonding when the first of those bonds can no longer be slashed
    * @param isEvidenceUnusable whether there are false certificates that the source cannot verify
-   * @param areFaulty whether signers hold a third of the source's current set, or more
+   * @param areFaulty whether the signers of false certificates hold a third or more of the stake in
+   *     the source's current validator set
    * @param isExpired whether the trusting period of the source's current set has ended
-   * @param areSignersOut whether the signers of all proofs are known, and hold less than a third of
-   *     the set that the Inbox trusts
+   * @param areSignersOut whether the signers of every forgery that a watcher has proved are known,
+   *     and hold less than a third of the set that the Inbox trusts
    */
   public record Validators(
       List<BridgeAddress> slashable,

@@ -66,8 +66,9 @@ public record RecoverySide(
    * The waiting payouts on one chain that a forgery has caused.
    *
    * @param payouts in the order of their numbers
-   * @param genuine the numbers of the same stream's other waiting payouts that lie between them
-   * @param hasRanges whether the chain's contracts can cancel a range
+   * @param genuine the numbers of the same stream's genuine waiting payouts that lie between the
+   *     forged ones
+   * @param hasRanges whether the chain's contracts can cancel a range of payout numbers in one call
    */
   public record Forged(List<Payout> payouts, Set<BigInteger> genuine, boolean hasRanges) {
     public static final Forged NONE = new Forged(List.of(), Set.of(), /* hasRanges= */ true);

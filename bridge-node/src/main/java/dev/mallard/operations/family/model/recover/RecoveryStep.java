@@ -159,7 +159,10 @@ public record RecoveryStep(
         action, chain, remote, isOpen, notBefore, time, call, proposal, lastEntry);
   }
 
-  /** Returns this delivery with the last entry to deliver. */
+  /**
+   * Returns this step, which delivers entries of a stream, with the index of the last entry to
+   * deliver.
+   */
   public RecoveryStep upTo(long index) {
     return new RecoveryStep(
         action, chain, remote, isOpen, notBefore, deadline, call, proposal, OptionalLong.of(index));

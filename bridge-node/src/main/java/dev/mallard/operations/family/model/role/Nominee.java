@@ -7,7 +7,10 @@ package dev.mallard.operations.family.model.role;
  * @param lacksFunds whether it cannot pay for a call
  */
 public record Nominee(Evidence evidence, String description, boolean lacksFunds) {
-  /** Creates a nominee that pays no fees itself. */
+  /**
+   * Creates the facts about an account that pays no transaction fees itself, and so never lacks
+   * funds.
+   */
   public Nominee(Evidence evidence, String description) {
     this(evidence, description, false);
   }

@@ -14,7 +14,10 @@ import java.math.BigInteger;
  * @param total all that has been paid into the reserve once this payment is made, in wei
  */
 public record ReserveTopUp(RsmId chain, BridgeAddress route, BigInteger missing, BigInteger total) {
-  /** Returns the command with which the issuer makes the payment. A repeat pays nothing. */
+  /**
+   * Returns the command with which the route's issuer pays in the missing amount. The command names
+   * the total to reach, so repeating it pays nothing.
+   */
   public String command() {
     return ("mallard route deploy --route " + Eip55.checksummed(route))
         + (" --reserve " + chain + "=" + Amounts.ofWei(total));

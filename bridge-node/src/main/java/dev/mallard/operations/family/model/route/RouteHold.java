@@ -8,7 +8,8 @@ public sealed interface RouteHold {
   /**
    * The route holds the tokens, and releases them under these conditions.
    *
-   * @param readyAt when they may be released; empty while they await the verifier's confirmation
+   * @param readyAt when they may be released; empty until the route's verifier account has
+   *     confirmed that the transfer is genuine
    */
   record Waiting(boolean isPaused, Optional<Instant> readyAt) implements RouteHold {}
 

@@ -19,33 +19,45 @@ public record RouteLink(
     long arrivalGas,
     Stage stage) {
   /**
-   * How far the link is in use. These are the values of {@code RouteLinks.Stage}, in order. A link
-   * of release 0.5.0 is always {@link #USED}.
+   * How far the token route's connection to the other chain is in use. These are the values of
+   * {@code RouteLinks.Stage}, in order. A connection of release 0.5.0 is always {@link #USED}.
    */
   public enum Stage {
-    /** The link carries no transfers, and its settings can still be corrected. */
+    /**
+     * The route carries no transfers to the other chain, and its settings for that chain can still
+     * be corrected.
+     */
     CLOSED,
-    /** The link takes transfers, and its settings can be corrected until the first one. */
+    /**
+     * The route takes transfers to the other chain. Its settings for that chain can be corrected
+     * until the first transfer.
+     */
     OPEN,
-    /** The link takes transfers, and can no longer be corrected. */
+    /**
+     * The route takes transfers to the other chain, and its settings for that chain can no longer
+     * be corrected.
+     */
     USED,
-    /** The link is permanent and takes no new transfer, but still pays and refunds earlier ones. */
+    /**
+     * The route takes no new transfer to the other chain, but still pays and refunds earlier
+     * transfers. Its settings for that chain can no longer be corrected.
+     */
     DRAINING
   }
 
-  /** Returns whether the link takes new transfers while it is not paused. */
+  /** Returns whether the route takes new transfers to the other chain while it is not paused. */
   public boolean isOpen() {
     return stage == Stage.OPEN || stage == Stage.USED;
   }
 
-  /** Returns whether the link can no longer be corrected. */
+  /** Returns whether the route's settings for the other chain can no longer be corrected. */
   public boolean isPermanent() {
     return stage == Stage.USED || stage == Stage.DRAINING;
   }
 
   /**
-   * Returns whether this link names the given remote contract, and states correctly its decimals
-   * and whether it locks the token.
+   * Returns whether these settings name the given remote contract as the route's counterpart, and
+   * correctly state that contract's decimals and whether it locks the token.
    */
   public boolean matches(BridgeAddress route, RouteCustody custody) {
     return peer.equals(route)

@@ -9,7 +9,10 @@ import java.math.BigInteger;
  */
 public record Opening(
     BigInteger firstEpoch, BridgeAddress remoteOutbox, BridgeAddress remoteInbox) {
-  /** Returns whether attestations name the source's Outbox, as version 2 does ([CERT-1]). */
+  /**
+   * Returns whether the validators' signatures of this stream's bundles also cover the address of
+   * the source's Outbox, as they do with version 2 contracts ([CERT-1]).
+   */
   public boolean namesOutbox() {
     return !remoteOutbox.equals(BridgeAddress.ZERO);
   }

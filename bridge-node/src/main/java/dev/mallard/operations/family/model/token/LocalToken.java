@@ -12,7 +12,10 @@ import dev.mallard.stake.BridgeAddress;
  */
 public record LocalToken(
     TokenId id, BridgeAddress address, TokenMetadata metadata, int droppedDecimals) {
-  /** Returns the metadata with the decimals that this token assumes for its original. */
+  /**
+   * Returns this token's metadata with the decimals of the original token: its own decimals plus
+   * those that were dropped when it was wrapped.
+   */
   public TokenMetadata unscaled() {
     return new TokenMetadata(
         metadata.name(),

@@ -77,7 +77,10 @@ public record TokenRules(
         original.decimals());
   }
 
-  /** Returns whether the token bridge accepts a limit this high. */
+  /**
+   * Returns whether a rate limit's values fit into the bits in which the chain's TokenBridge stores
+   * them.
+   */
   public boolean canStore(Rate rate) {
     BigInteger refill = rate.perSecond().multiply(BigInteger.valueOf(limitRefill.toSeconds()));
     return rate.capacity().add(refill).max(rate.perSecond()).bitLength() <= limitBits;

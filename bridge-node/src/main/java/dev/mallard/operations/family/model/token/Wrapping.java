@@ -4,14 +4,14 @@ import java.math.BigInteger;
 import java.util.Optional;
 
 /**
- * The permanent form of a wrapped token.
+ * The metadata and bounds with which a wrapped token is created, and which can never change.
  *
  * @param droppedDecimals how many more decimals the original has
  * @param supplyMax the largest supply in the wrapped token's smallest unit, if the chain bounds it
  */
 public record Wrapping(
     TokenMetadata metadata, int droppedDecimals, Optional<BigInteger> supplyMax) {
-  /** Returns the form that equals the original. */
+  /** Returns the values for a wrapped token that keeps the original's name, symbol and decimals. */
   public static Wrapping exact(TokenMetadata original) {
     return new Wrapping(original, 0, Optional.empty());
   }
@@ -21,7 +21,10 @@ public record Wrapping(
     return amount.divide(BigInteger.TEN.pow(droppedDecimals));
   }
 
-  /** Describes this form for a plan, with all that it loses of the original. */
+  /**
+   * Describes the wrapped token for the text of a plan, including each way in which it falls short
+   * of the original.
+   */
   public String describe(TokenMetadata original) {
     StringBuilder text = new StringBuilder(metadata.describe());
     if (droppedDecimals > 0) {

@@ -28,7 +28,7 @@ public record FamilyTraits(
     Optional<DeferredExecution> deferredExecution,
     FamilyTexts texts,
     Remedies remedies) {
-  /** Returns the part that affects what a node shows and advises. */
+  /** Returns those of the family's properties that affect what a bridge node shows and advises. */
   public ChainTraits forNode() {
     return new ChainTraits(
         Optional.of(name).filter(own -> !own.equals(ChainDescriptor.DEFAULT_FAMILY)),

@@ -65,12 +65,18 @@ public record LimitBucket(
     return capacity.subtract(used).max(BigInteger.ZERO);
   }
 
-  /** Returns whether this amount would have the longest delay, which a token route refuses. */
+  /**
+   * Returns whether a payout of this amount would get the longest delay that a rate limit can
+   * impose. A token route refuses such a payout.
+   */
   public boolean hasLongestDelay(BigInteger amount) {
     return delaySeconds(amount) >= WAIT_SECONDS_MAX.longValue();
   }
 
-  /** Returns the largest amount that has less than the longest delay once the limit has drained. */
+  /**
+   * Returns the largest payout that would wait less than the longest possible delay, if none of the
+   * rate limit's capacity were in use.
+   */
   public BigInteger admittedMax() {
     return capacity.add(WAIT_SECONDS_MAX.subtract(BigInteger.ONE).multiply(perSecond));
   }

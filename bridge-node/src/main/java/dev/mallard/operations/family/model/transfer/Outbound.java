@@ -46,8 +46,9 @@ public record Outbound(
   }
 
   /**
-   * Returns the payload of a transfer without a call, as TransferPayload.sol defines it. The
-   * recipient also stands for the refund address, which no payout depends on.
+   * Returns the payload of a transfer that does not call its recipient, as TransferPayload.sol
+   * defines it. The recipient's address also fills the field for the refund address, which has no
+   * effect on the payout.
    *
    * @param amount of at most 256 bits
    */

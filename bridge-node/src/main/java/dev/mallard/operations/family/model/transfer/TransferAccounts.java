@@ -17,8 +17,8 @@ public record TransferAccounts(Bytes sender, Bytes recipient, Bytes refundTo) {
   private static final int PREFIX_BYTES = 12;
 
   /**
-   * Reads the recipient from a transfer's payload. Its sender chose it, so it may not match the
-   * recipient's address.
+   * Reads the recipient's 32-byte account from a transfer's payload. The transfer's sender has
+   * supplied that account, so it may not match the payload's 20-byte recipient address.
    */
   public static TransferAccounts of(OutboxEntry transfer) {
     return isApplication(transfer.recipient())
@@ -32,8 +32,8 @@ public record TransferAccounts(Bytes sender, Bytes recipient, Bytes refundTo) {
   }
 
   /**
-   * Returns whether a ticket, the name of a transfer's record in the TokenBridge, belongs to the
-   * sender with the given address.
+   * Returns whether a ticket, the key under which the TokenBridge stores a transfer's record,
+   * belongs to the sender with the given address.
    */
   public static boolean isTicketOf(BridgeAddress ticket, BridgeAddress sender) {
     return prefix(ticket).equals(prefix(sender));
@@ -50,8 +50,8 @@ public record TransferAccounts(Bytes sender, Bytes recipient, Bytes refundTo) {
   }
 
   /**
-   * Returns the leading bytes of an address. A sender's address shares them with its tickets, the
-   * names of its transfers' records.
+   * Returns the leading bytes of an address. The keys under which the TokenBridge stores a sender's
+   * transfers (its tickets) begin with the same bytes as that sender's address.
    */
   public static Bytes prefix(Bytes address) {
     return address.slice(0, Math.min(PREFIX_BYTES, address.size()));

@@ -19,7 +19,11 @@ import java.util.Optional;
  */
 public record ReplacementNotice(
     Optional<Instant> readyAt, Optional<Instant> lapsesAt, boolean isLapsed, boolean isOnlyRemote) {
-  /** Returns the record of a chain that has made no announcement itself. */
+  /**
+   * Returns the state of a chain whose own administrator has announced no replacement of a
+   * validator set. {@code isAnnouncedThere} says whether the remote chain has reported an
+   * announcement.
+   */
   public static ReplacementNotice none(boolean isAnnouncedThere) {
     return new ReplacementNotice(
         Optional.empty(), Optional.empty(), /* isLapsed= */ false, isAnnouncedThere);

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Words a chain's notices about replaced validator sets.
+ * Words a chain's warnings about announced replacements of validator sets.
  *
  * @param hasTokens whether tokens can have crossed the connection
  */

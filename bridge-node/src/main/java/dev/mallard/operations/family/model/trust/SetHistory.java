@@ -4,9 +4,11 @@ import java.math.BigInteger;
 import java.util.Optional;
 
 /**
- * The lasting effects of a chain's earlier validator sets on an Inbox.
+ * The lasting effects of a remote chain's earlier validator sets on an Inbox.
  *
- * @param raisedCap the cap on trusting periods in seconds, if the first set raised it
- * @param replacements how often the set was replaced, or empty if the Inbox does not count
+ * @param raisedCap the longest time for which the Inbox trusts any set, in seconds, if the first
+ *     set has raised it above the default
+ * @param replacements how often the administrator has replaced the set, or empty if the Inbox does
+ *     not count that
  */
 public record SetHistory(Optional<BigInteger> raisedCap, Optional<BigInteger> replacements) {}

@@ -10,9 +10,11 @@ import java.util.Optional;
 /**
  * One chain's trust in the validator set of a remote chain.
  *
- * @param trustedUntil the end of the trusting period; empty if the chains are not connected
- * @param ownSetExpiredAt when the last set of this chain that the remote chain has confirmed
- *     expired, if it has and the contracts refuse deposits for that reason
+ * @param trustedUntil when this chain stops accepting that set's certificates; empty if the chains
+ *     are not connected
+ * @param ownSetExpiredAt the expiry of the newest of this chain's own validator sets that the
+ *     remote chain has confirmed. It is present only if that time has passed, and the contracts
+ *     refuse deposits for that reason
  */
 public record SetTrust(
     RsmId chain,

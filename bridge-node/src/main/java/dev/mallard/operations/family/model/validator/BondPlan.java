@@ -9,8 +9,9 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The part of a wanted bond that a key can bond now, given the registry's cap on new stake. All
- * amounts are in the native token's smallest unit.
+ * The part of a wanted bond that a key can bond now. The registry limits how much new stake all
+ * accounts together may bond in a period, and calls that amount the allowance. All amounts are in
+ * the native token's smallest unit.
  */
 public sealed interface BondPlan {
   /** The whole wanted amount can be bonded now. */
@@ -41,10 +42,10 @@ public sealed interface BondPlan {
   record TooLarge() implements BondPlan {}
 
   /**
-   * Computes how much can be bonded now, by the same rules as the registry's cap on new stake.
-   * Where returning bonds are exempt, keys that rejoin in a later epoch use a separate allowance,
-   * whose state the registry does not report. The registry may therefore temporarily refuse a
-   * rejoining key that this plan accepts.
+   * Computes how much can be bonded now, by the same rules as the registry's limit on new stake.
+   * Some registries exempt the bond of a returning key from that limit. A key that rejoins in a
+   * later epoch then uses a separate allowance, whose state the registry does not report. The
+   * registry may therefore temporarily refuse a rejoining key that this plan accepts.
    *
    * @param wanted the wanted total bond
    * @param bondMin the registry's minimum bond

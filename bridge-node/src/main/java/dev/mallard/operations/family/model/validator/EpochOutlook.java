@@ -171,8 +171,8 @@ public record EpochOutlook(
   }
 
   /**
-   * Returns when a member's unbonding period would end if it were shortened now, if a request can
-   * do that.
+   * Returns when a former validator's unbonding period would end if it asked the registry to
+   * shorten that period now. Returns empty if no such request would have an effect.
    */
   public Optional<Instant> shortenedUnbonding(Member member) {
     Instant end = now.plus(evidence);

@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 public record StakeLimits(BigInteger floor, Optional<Cap> cap, boolean needsAdmission) {
   /**
-   * The allowance for new bonds, which all owners share.
+   * The allowance for new bonds: how much new stake all accounts together may bond in a period.
    *
    * @param available the unused allowance: the amount that may be bonded now
    * @param allowance the full allowance; once used up, it recovers linearly within {@code period}
