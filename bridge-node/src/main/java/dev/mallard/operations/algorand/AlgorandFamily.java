@@ -54,8 +54,8 @@ import org.apache.tuweni.bytes.Bytes32;
 /** The family of Algorand networks. */
 public final class AlgorandFamily implements Family {
   /**
-   * The bytes that an answer, the entry that reports a message's failure, needs besides the
-   * repeated payload: its fixed fields, and an ABI-encoded reason.
+   * The size of a response that reports a message's failure, without the message's payload that it
+   * repeats. It consists of the response's fixed fields, and an ABI-encoded reason.
    */
   private static final int ANSWER_BYTES = 32 + 100;
 

@@ -245,7 +245,10 @@ public final class AlgorandSnapshot implements Snapshot {
         /* voidUntil= */ 0);
   }
 
-  /** Returns a record's amount in the unit of its token's origin chain. */
+  /**
+   * Returns the amount in the TokenBridge's record of a transfer, converted to the unit that the
+   * token has on its origin chain.
+   */
   private TokenEntry.Amount amountOf(TransferBox transfer) throws IOException {
     TokenBoxes.Registered registered =
         tokens()

@@ -121,9 +121,10 @@ final class AlgorandStreams {
   }
 
   /**
-   * Lists the incoming entries that wait for a retry or a refund claim, but got no box. They form a
-   * stack of which the Outbox stores only a hash, so this follows the stack's logs back through the
-   * blocks ([AVM-5]).
+   * Lists the incoming entries that wait for a retry or a refund claim, but are not stored in a box
+   * because the Outbox had no ALGO left for boxes. These entries form a stack, of which the Outbox
+   * stores only a hash. This method therefore follows the stack's logs back through the blocks
+   * ([AVM-5]).
    */
   List<OpenItem> overflowed() throws IOException {
     List<OpenItem> items = new ArrayList<>();

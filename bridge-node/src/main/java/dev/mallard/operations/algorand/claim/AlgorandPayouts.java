@@ -58,8 +58,9 @@ public record AlgorandPayouts(Claimant claimant) {
   /** Plans the release of payouts for which {@link #obstacle} has found no obstacle. */
   public Plan planRelease(List<Payout> payouts, Optional<String> to) throws IOException {
     List<Step> steps = new ArrayList<>();
-    // A refund that the escrow could not cover enters the rate limit only at its release. If the
-    // limit then delays it, the plan stops, so such refunds go last.
+    // If the escrow could not cover a refund, the rate limit applies to that refund only when it is
+    // released. The limit may then delay the refund, which stops the plan. These refunds therefore
+    // go last, so that they hold up no other payout.
     List<Step> last = new ArrayList<>();
     for (Payout payout : payouts) {
       List<Step> part = isUnfunded(payout) ? last : steps;
@@ -89,8 +90,9 @@ public record AlgorandPayouts(Claimant claimant) {
     Step step =
         step("cancel", payout, receiver(payout, Optional.empty()), claimant.group(List.of(call)))
             .permanent("a cancelled payout cannot be released");
-    // An exported step is left unguarded, so that its file can be discarded. Otherwise an unusable
-    // file could block the cancellation until the hold of payouts has ended.
+    // An exported step is recorded like an ordinary one despite its permanent effect, so that the
+    // user can discard its file. Otherwise an unusable file could block the cancellation until the
+    // administrator's 7-day hold has ended, and the payout can be released.
     return claimant.plan(List.of(claimant.wallet().isExported() ? step.unguarded() : step));
   }
 
@@ -120,8 +122,8 @@ public record AlgorandPayouts(Claimant claimant) {
   private static void requirePaid(Payout payout, TokenClient bridge, ExecutedTransaction result)
       throws IOException {
     for (TokenEvent event : TokenEvent.of(bridge, result)) {
-      // A refund that the escrow could not cover earlier enters the rate limit only with this
-      // release, and so may be delayed instead of paid.
+      // If the escrow could not cover this refund earlier, the rate limit applies to it only now.
+      // The release may therefore delay the refund instead of paying it.
       if (event instanceof TokenEvent.Delayed delayed) {
         throw new IOException(
             "payout "

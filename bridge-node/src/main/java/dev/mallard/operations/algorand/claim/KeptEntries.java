@@ -81,7 +81,10 @@ public final class KeptEntries {
     return found;
   }
 
-  /** Returns why {@link #find} may have missed entries. */
+  /**
+   * Returns the reasons why the search for entries that wait for a retry or a claim ({@link #find})
+   * may have missed some.
+   */
   List<String> gaps() {
     return List.copyOf(gaps);
   }
@@ -131,8 +134,9 @@ public final class KeptEntries {
   }
 
   /**
-   * Returns the step that pays for an entry's box, which a retry or a claim needs. The step has
-   * nothing to do unless the entry is on the {@link OverflowStack}.
+   * Returns the step that pays for a box to store an incoming entry, without which the entry cannot
+   * be retried or claimed. The step has nothing to do unless the entry is on the {@link
+   * OverflowStack}, which holds the entries that got no box.
    */
   Step restoring(LoggedEntry kept) throws IOException {
     int count = stack().downTo(kept.hash()).size();

@@ -31,8 +31,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Plans the refund claims and retries that are open on Algorand, from the cancellations and answers
- * of one chain that it has stored ([DLV-6], [AVM-7]). An instance is used once.
+ * Plans the refund claims and retries that are open on Algorand. They come from two kinds of entry
+ * that one remote chain has sent and Algorand has stored: cancellations of payouts, and responses
+ * whose callback has failed ([DLV-6], [AVM-7]). An instance is used once.
  */
 public final class OpenClaims {
   private final Claimant claimant;
@@ -43,8 +44,8 @@ public final class OpenClaims {
   private final List<Claimable> found = new ArrayList<>();
 
   /**
-   * The stored cancellations, by the hash of the outgoing entry that each cancels. One is removed
-   * when it has been matched with that entry.
+   * The stored cancellations of payouts, by the hash of the outgoing entry that caused each payout.
+   * A cancellation is removed once that outgoing entry has been found.
    */
   private final Map<Hash32, LoggedEntry> cancellations = new LinkedHashMap<>();
 
@@ -80,8 +81,9 @@ public final class OpenClaims {
   }
 
   /**
-   * Adds the retry of an answer to the TokenBridge, which refunds a transfer. An answer to another
-   * application is only reported, because its callback can be expensive.
+   * Adds the retry of a response whose callback has failed, if the response is for the TokenBridge
+   * and so refunds a transfer. A response for another application is only reported, because that
+   * application's callback can be expensive.
    */
   private void addAnswer(LoggedEntry entry, AnswerPayload answer) throws IOException {
     MessageId id = new MessageId(outgoing, answer.index());
@@ -120,9 +122,9 @@ public final class OpenClaims {
   }
 
   /**
-   * Searches the outgoing log for the entries that the remaining cancellations name. These are
-   * other senders' transfers, and answers or cancellations whose refund the other chain has
-   * cancelled.
+   * Searches the outgoing log for the entries whose payout the other chain has cancelled, and that
+   * have not been found yet. Each is either another sender's transfer, or a response or
+   * cancellation that caused a refund on the other chain.
    */
   private void addFromLog() throws IOException {
     if (cancellations.isEmpty()) {
@@ -180,9 +182,10 @@ public final class OpenClaims {
   }
 
   /**
-   * Adds the claim that sends a cancelled answer or cancellation again. It first checks the entries
-   * of the proof against the Outbox's accumulator, because they may come from the other chain,
-   * which may have accepted forged ones.
+   * Adds the claim that sends a response or a cancellation again, after the other chain has
+   * cancelled the refund that it caused. The claim needs a proof that the Outbox sent that entry.
+   * The proof's entries may be read from the other chain, which may have accepted forgeries, so
+   * they are first checked against the Outbox's accumulator.
    */
   private void addResend(LoggedEntry subject) throws IOException {
     StreamBox stream = claimant.stream(streams.remote());

@@ -91,8 +91,9 @@ record ReleaseCheck(Claimant claimant, TransferBox payout) {
       Account account = reader().account(receiver);
       BigInteger missing =
           BigInteger.valueOf(Math.max(account.minBalance(), Deposits.ACCOUNT) - account.amount());
-      // The advice names the whole missing amount, without subtracting the payout. Algod would
-      // refuse a smaller top-up too, because it leaves the account below its minimum balance.
+      // The advice asks for all that the account lacks of its minimum balance, without subtracting
+      // the payout. A smaller top-up would itself leave the account below that minimum, so algod
+      // would refuse it.
       return missing.compareTo(payout.amount()) > 0
           ? Optional.of(
               "would stay below its minimum balance: send it " + AlgorandChain.ALGO.exact(missing))

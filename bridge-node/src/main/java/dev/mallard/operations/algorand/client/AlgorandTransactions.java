@@ -26,12 +26,15 @@ import org.apache.tuweni.bytes.Bytes;
  * Signs, sends and looks up a wallet's transaction groups. A recorded group is only ever sent again
  * as the same bytes, which the network executes at most once.
  *
- * <p>If algod rejects a group, another node's pool may still hold it. A group has a label if
- * running its step twice would do harm, and such a group therefore counts as pending until it
- * expires. The exception is a group, other than a payment, that was rejected because another group
- * holds the same Algorand lease. A rejected group without a label counts as dropped, and its step
- * is planned again from the chain's state. For such a step, the contract or a lease refuses a
- * second execution, or that execution costs only fees and at most one box deposit.
+ * <p>If algod rejects a group, another node's pool may still hold it. What follows depends on the
+ * group's label, which it has if running its step twice would do harm.
+ *
+ * <p>A rejected group with a label counts as pending until it expires. The exception is a group,
+ * other than a payment, that was rejected because another group holds the same Algorand lease.
+ *
+ * <p>A rejected group without a label counts as dropped, and its step is planned again from the
+ * chain's state. If both groups then reach the chain, the contract or a lease refuses the second,
+ * or the second costs only fees and at most one box deposit.
  */
 final class AlgorandTransactions implements TransactionPort<AlgorandTransactions.Unsigned> {
   private final AlgorandWallet wallet;
@@ -143,9 +146,10 @@ final class AlgorandTransactions implements TransactionPort<AlgorandTransactions
       results = algod.sendAndWait(group).stream().map(PendingTransaction::transaction).toList();
       return transaction.with(Status.EXECUTED);
     } catch (AlgodException failure) {
-      // Even a group that this algod has refused may be in another algod's pool, so a labelled
-      // group stays pending. But if another group holds its lease, that group performs the step,
-      // and this one must not be sent later.
+      // Even a group that this algod has refused may be in another algod's pool. A group with a
+      // label, which must not run twice, therefore stays pending. But if another group holds the
+      // same Algorand lease, that other group performs the step, and the refused group must not be
+      // sent later.
       if (failure instanceof AlgodException.Rejected
           && (transaction.label().isEmpty() || hasLostLease(transaction, failure))) {
         throw new TransactionPort.Dropped(failure);

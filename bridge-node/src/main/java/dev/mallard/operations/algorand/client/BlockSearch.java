@@ -21,8 +21,9 @@ import java.util.function.Predicate;
  */
 record BlockSearch(RsmId chain, Blocks blocks, long first, long last, InstantSource clock) {
   /**
-   * The most blocks that one search reads. On each side of its first block, that covers twice the
-   * longest time that an accepted entry can have for its execution.
+   * The most blocks that one search reads. The search spreads in both directions from its starting
+   * block. In each direction it covers twice the longest time that the Inbox can allow for
+   * executing an accepted entry.
    */
   static final int BLOCKS_MAX = 8_000;
 

@@ -127,7 +127,10 @@ public record EventSearch(AlgorandChain chain) {
     return Optional.of(new RawDelivery(round, id, chain.algod().rawBlock(round).toHexString()));
   }
 
-  /** Finds the outcome of an incoming entry that the Inbox has already executed or given up. */
+  /**
+   * Finds the outcome of an incoming entry that the Inbox has already executed, or has given up
+   * (recorded as failed without executing it).
+   */
   public Lookup<Arrival> settled(MessageId id, Optional<Instant> near) throws IOException {
     return find(
         near,

@@ -130,17 +130,18 @@ public final class SourceRules {
   }
 
   /**
-   * Returns how many pages, boxes for 64 pending entries each, the Inbox needs for a source. They
-   * must let a validator set update arrive in time behind the source's longest backlog, even if a
-   * failing message occupies each page for twice the time allowed for execution ([AVM-3]).
+   * Returns how many pages, boxes for 64 pending entries each, the Inbox needs for a source. A
+   * validator set update may have to wait behind the source's longest backlog of messages, and must
+   * still arrive before the previous set expires. The pages must suffice for that even if a failing
+   * message occupies each page for twice the time allowed for execution ([AVM-3]).
    *
    * @throws IOException if even the maximum number of pages is too few
    */
   public static long pages(SourceLimits source, AppSettings local) throws IOException {
     long seconds = 0;
     for (long pages = Math.max(local.pagesMin(), PAGES_USUAL); pages <= PAGES_MAX; pages++) {
-      // Count one page less, because a delivery can span two pages, so that the last free page may
-      // stay unused.
+      // Count one page less. A delivery can need space in two pages of the Inbox, so the last free
+      // page may stay unused.
       long passes = Math.ceilDiv(source.backlog().messagesMax(), (pages - 1) * PAGE_ENTRIES);
       seconds =
           passes * (2 * local.windowRounds() + pages * WINDOW_ROUNDS_PER_PAGE) * ROUND_SECONDS;

@@ -34,9 +34,10 @@ import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Delivers a stream from a user's account up to a target message: the Inbox accepts the entries,
- * which are then executed or given up ([AVM-3]). An accepted entry can fail if it is not executed
- * in time, so this also executes the entries after the target in its bundle.
+ * Delivers a stream from a user's account up to a target message. The Inbox first accepts the
+ * entries. Each is then executed, or given up, which records it as failed ([AVM-3]). An accepted
+ * entry can fail if it is not executed in time, so this also executes the entries after the target
+ * in its bundle.
  */
 public final class AlgorandDelivery {
   private static final long MIN_FEE = 1_000;
@@ -187,8 +188,9 @@ public final class AlgorandDelivery {
     SelfDelivery.requireEpoch(delivery, set.epoch().number());
     Trial trial =
         Trial.of(chain, payer, chain.apps().inbox().accept(payer.signer(), delivery, set, outbox));
-    // The Inbox checks its capacity for pending entries only after the certificate. So this refusal
-    // does not count against the bridge node that served the bundles.
+    // The Inbox checks its capacity for pending entries only after it has verified the certificate.
+    // A refusal for lack of capacity therefore shows no fault of the bridge node that served the
+    // bundles.
     Optional<String> refusal =
         trial.refusal().filter(why -> !why.endsWith("too many entries are pending"));
     if (refusal.isPresent()) {

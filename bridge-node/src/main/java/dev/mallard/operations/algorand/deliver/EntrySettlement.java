@@ -93,8 +93,9 @@ final class EntrySettlement {
   }
 
   /**
-   * Executes the entries in one group. If that is refused, it tries each half in turn, down to
-   * single entries, which it gives up if it may.
+   * Executes the entries in one group. If that group is refused, this tries each half in turn, down
+   * to single entries. A single entry that is still refused is given up (recorded as failed), if
+   * the Inbox allows that yet.
    */
   private Work bisect(List<OutboxEntry> entries, Bytes pageHashes) {
     int half = entries.size() / 2;
@@ -167,8 +168,9 @@ final class EntrySettlement {
           }
           return Work.none();
         };
-    // Give up only with enough balance and without congestion. Either can be the sole reason why
-    // the execution was refused, and still allow this smaller group.
+    // Record the entry as failed only if the payer has enough ALGO and the pool is not congested. A
+    // low balance or congestion may be the only reason why the execution was refused, while the
+    // cheaper group that gives the entry up would still pass.
     return payer.spendable() < Fees.GROUP_MAX || trial.params().feePerByte() > 0
         ? leave.apply(
             failure + "; giving it up needs 0.3 ALGO to spare, and a pool without congestion")

@@ -43,8 +43,9 @@ record PageEntries(List<OutboxEntry> entries, Bytes hashes) {
   }
 
   /**
-   * Checks the entries that were accepted since the page's creation against the page's digest. A
-   * page that is not full has no digest, so they must then lead to the Inbox's accumulator.
+   * Verifies the entries that the Inbox has accepted into a {@link Page} since creating it, against
+   * the page's digest. A page that is not full has no digest, so hashing its entries must instead
+   * give the Inbox's accumulator.
    */
   static PageEntries verify(StreamId stream, Page page, List<OutboxEntry> entries, Hash32 acc)
       throws IOException {

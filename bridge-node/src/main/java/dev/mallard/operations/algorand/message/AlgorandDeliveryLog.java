@@ -25,9 +25,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads deliveries from past blocks. A call of {@code accept} holds the hashes of its entries, and
- * the later calls that settle them hold the entries themselves ([AVM-3]). Both are always top-level
- * calls.
+ * Reads deliveries from past blocks. A call of {@code accept} holds only the hashes of its entries.
+ * The entries themselves are in the later calls that execute them or record them as failed
+ * ([AVM-3]). Both kinds of call are always top-level transactions.
  */
 public record AlgorandDeliveryLog(AlgorandChain chain, RsmId source) implements DeliveryLog {
   private static final int PAGE_BLOCKS = 4;
@@ -87,8 +87,8 @@ public record AlgorandDeliveryLog(AlgorandChain chain, RsmId source) implements 
   }
 
   /**
-   * Returns the entry in the arguments of a call that executes or gives it up, or empty if the call
-   * gave it up without supplying its payload ([AVM-4]).
+   * Returns the entry in the arguments of a call that executes it, or gives it up (records it as
+   * failed). Returns empty if the call gave the entry up without supplying its payload ([AVM-4]).
    */
   private static Optional<OutboxEntry> shownEntry(ExecutedTransaction call, long index) {
     return InboxCalls.settled(call.arguments())

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads the entries from one chain that the Inbox has accepted, but not yet executed or given up
- * ([AVM-3]).
+ * Reads the entries from one chain that the Inbox has accepted, but has not yet executed or
+ * recorded as failed ([AVM-3]).
  */
 public record PendingEntries(AlgorandChain chain, RsmId source) {
   /**
@@ -62,8 +62,9 @@ public record PendingEntries(AlgorandChain chain, RsmId source) {
   }
 
   /**
-   * Returns the {@link Page}s that have pending entries up to the target. It reads only the newest
-   * {@code pagesMax} page numbers, because the Inbox never has an older page.
+   * Returns the {@link Page}s, the Inbox's boxes for 64 entries each, that have pending entries up
+   * to the target. It reads only the newest {@code pagesMax} page numbers, because the Inbox never
+   * has an older page.
    */
   public List<Page> pages(SourceBox inbox, long target) throws IOException {
     List<Page> pages = new ArrayList<>();

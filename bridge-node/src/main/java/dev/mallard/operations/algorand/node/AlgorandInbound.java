@@ -87,8 +87,9 @@ public record AlgorandInbound(AssetRoute route) {
   }
 
   /**
-   * Returns an error if the administrator holds payouts, and no prepaid storage slot is free for
-   * this one to wait in. If the rate limit would delay it too, the quote already warns of that.
+   * Returns an error if the administrator has put payouts on hold, and the TokenBridge has no
+   * prepaid storage left in which this transfer's payout could wait. Returns empty if the rate
+   * limit would delay the payout too, because the quote then already has a warning.
    */
   private Optional<Finding> checkHold(TransferRequest transfer, BigInteger amount) {
     if (route.state().heldUntil().isEmpty()

@@ -30,8 +30,8 @@ record ConnectionState(
   }
 
   /**
-   * Returns when the remote chain stopped trusting the last of this chain's validator sets that it
-   * confirmed, if it has. The Outbox refuses deposits from then on.
+   * Returns the expiry of the newest local validator set that the remote chain has confirmed, if
+   * that time has passed. The Outbox refuses deposits from then on.
    */
   Optional<Instant> ownSetExpiredAt() {
     return outgoing.confirmedEnd() == 0

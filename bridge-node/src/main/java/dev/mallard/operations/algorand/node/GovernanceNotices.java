@@ -45,7 +45,7 @@ public final class GovernanceNotices {
     this.wording = new ReplacementText(chain, remote, state.outgoing().hasTokens());
   }
 
-  /** Reads the notices of the connections with the given chains. */
+  /** Reads the warnings about administrative events on the connections with the given chains. */
   public static Governance read(ConnectionReader access, List<RsmId> remotes) throws IOException {
     AlgorandChain chain = access.chain();
     BridgeReader.Globals globals = chain.reader().globals();

@@ -50,14 +50,15 @@ public record TransferRecords(ConnectionReader access, TokenReader tokens) {
   }
 
   /**
-   * Returns the state of an incoming transfer's delayed payout. Its box is deleted both by a
-   * release and by a cancellation. But a cancellation also moves the stream's {@code
-   * disturbedUntil}, so if that precedes the delay, the payout was released.
+   * Returns the state of an incoming transfer's delayed payout. A release and a cancellation both
+   * delete the payout's box. Only the cancellation also advances the stream's timestamp {@code
+   * disturbedUntil}. If the box is gone and that timestamp is older than the payout's delay, the
+   * payout was therefore released.
    */
   public Optional<TransferDelay> arrival(MessageId id, Instant since) throws IOException {
     RsmId source = id.stream().source();
-    // An algod that has not passed the block of the delay would lack the payout's box too, so it
-    // can tell nothing.
+    // An algod that has not yet passed the block in which the payout was delayed also lacks the
+    // payout's box. A missing box would then not show that the payout has ended.
     if (access.connection(source).filter(state -> state.blockTime().isAfter(since)).isEmpty()) {
       return Optional.empty();
     }

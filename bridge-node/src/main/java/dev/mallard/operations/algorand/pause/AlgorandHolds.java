@@ -57,8 +57,8 @@ public final class AlgorandHolds {
         .newest(label)
         .filter(earlier -> earlier.status() == TransactionRecord.Status.UNKNOWN)
         .isPresent()) {
-      // An earlier attempt with an unknown outcome must not block this one. A hold is an emergency
-      // step, and a second hold only moves its end.
+      // An earlier attempt with an unknown outcome must not block this attempt. Holding payouts is
+      // an emergency step, and doing it twice only makes the hold end later.
       history.forget(label);
     }
     Work hold = wallet.group(chain.apps(), List.of(bridge.holdPayouts(wallet.signer(), remote)));
@@ -73,8 +73,8 @@ public final class AlgorandHolds {
             HOLD_MICROALGOS,
             () -> history.executed(label).isPresent() && isHeld(chain, remote),
             hold);
-    // An exported step gets no label, because a labelled file cannot be discarded, and an unusable
-    // one would then delay the hold.
+    // An exported step gets no label, because the user cannot discard the file of a labelled step.
+    // An unusable file would then keep the administrator from stopping the payouts.
     return wallet.plan(
         chain.id().toString(), List.of(wallet.isExported() ? step : step.labelled(label)));
   }

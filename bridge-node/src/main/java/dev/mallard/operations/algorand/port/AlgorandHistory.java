@@ -99,8 +99,8 @@ record AlgorandHistory(AlgorandDeployment deployment) implements History {
 
   @Override
   public Optional<Duration> overdue(MessageId id) throws IOException {
-    // The age is measured between block timestamps, not against this machine's clock, because they
-    // lag after the network has halted.
+    // The age is measured between block timestamps, not against this machine's clock, because block
+    // timestamps lag behind real time after the network has halted.
     return deployment.outbox().stream(id.stream().destination()).count() < id.index()
         ? Optional.empty()
         : new EventSearch(deployment.chain())

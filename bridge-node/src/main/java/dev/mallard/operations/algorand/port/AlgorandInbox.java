@@ -58,7 +58,14 @@ record AlgorandInbox(AlgorandDeployment deployment) implements InboxPort {
     return SourceRules.check(source, deployment);
   }
 
-  /** The Inbox accepts 64 hashes at once, which no bundle exceeds. Gas and size do not matter. */
+  /**
+   * Returns the source's bundle limits unchanged. The Inbox accepts a bundle as the hashes of its
+   * entries, so their gas and size do not matter. One call takes 64 hashes, and no bundle has more
+   * entries.
+   *
+   * @throws IOException if failing messages could delay the source's validator set update until the
+   *     previous set has expired
+   */
   @Override
   public BundleLimits fit(SourceLimits source) throws IOException {
     long _ = SourceRules.pages(source, deployment.chain().reader().globals().settings());
@@ -70,7 +77,11 @@ record AlgorandInbox(AlgorandDeployment deployment) implements InboxPort {
     return AlgorandPrices.costs(deployment.chain().params().minFee());
   }
 
-  /** The Inbox keeps a set as it arrived, with the expiry that it had before the cap. */
+  /**
+   * Returns whether the validator set arrived with the expiry {@code genuineEnd}. If so, an earlier
+   * expiry can only come from the Inbox's maximum trusting period. The Inbox stores each set
+   * unchanged, so the original expiry can still be read.
+   */
   @Override
   public boolean isCapped(RsmId source, TrustedSet held, long genuineEnd) throws IOException {
     return stored(source)
@@ -90,7 +101,10 @@ record AlgorandInbox(AlgorandDeployment deployment) implements InboxPort {
         Optional.of(unsigned(box.map(SourceBox::replacements).orElse(0L))));
   }
 
-  /** A set, and the expiry that it had before the Inbox's cap. */
+  /**
+   * A trusted validator set, and the expiry with which it arrived. The Inbox's maximum trusting
+   * period may make the set expire earlier.
+   */
   private record Stored(TrustedSet set, long statedEnd) {}
 
   private Optional<Stored> stored(RsmId source) throws IOException {

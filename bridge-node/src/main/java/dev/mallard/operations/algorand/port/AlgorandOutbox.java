@@ -34,12 +34,19 @@ import java.util.Optional;
 
 /** Reads the Outbox of an Algorand network. */
 record AlgorandOutbox(AlgorandDeployment deployment) implements OutboxPort {
-  /** An Outbox's price is in microALGO for a million gas. */
+  /**
+   * The wei per gas that equal one unit of an Outbox's price, which is in microALGO for a million
+   * gas.
+   */
   private static final BigInteger WEI_PER_PRICE_UNIT = BigInteger.TEN.pow(6);
 
   private static final int DESTINATIONS_MAX = 14;
 
-  /** Eight segments of 500 messages, and as many again for exits under a notice ([AVM-6]). */
+  /**
+   * The most messages that can wait for a receipt. The Outbox normally allows 4,000, in eight
+   * segments of 500. While the replacement of a validator set is announced, wrapped assets that
+   * return to their origin chain may add another 4,000 ([AVM-6]).
+   */
   private static final long BACKLOG_MESSAGES_MAX = 2 * 4_000;
 
   @Override

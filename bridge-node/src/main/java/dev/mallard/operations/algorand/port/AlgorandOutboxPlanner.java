@@ -47,8 +47,9 @@ record AlgorandOutboxPlanner(AlgorandDeployment deployment, AlgorandWallet walle
     if (isOpen.holds()) {
       return setup.plan(List.of());
     }
-    // If an interrupted run's group may still execute, reuse the price in its label. The wanted
-    // price follows the gas market, but a recorded group can only be sent again unchanged.
+    // If an interrupted run's group may still execute, reuse that group's price, which its record's
+    // label contains. The wanted price changes with the gas market, but a recorded group can only
+    // be sent again unchanged.
     String prefix = "open " + deployment.chain().apps().outbox().id() + " " + remote.id() + " at ";
     BigInteger weiPerGas =
         wallet

@@ -195,8 +195,9 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
                 () -> deployment.tokenBridge().freeSlots(from).orElse(0L) >= free,
                 client().addSlots(wallet.signer(), from, missing))
             .permanent(PermanentEffects.SLOTS);
-    // The step is recorded under a label, because the number of free slots does not show whether an
-    // earlier run has paid: delayed payouts may have used them since.
+    // The payment is recorded under a label, so that a repeated command finds it. The number of
+    // free storage slots for delayed payouts does not show whether an earlier run has paid, because
+    // payouts may have filled the new slots since.
     return Optional.of(
         new AlgorandChange(
             deployment.chain(),

@@ -47,8 +47,8 @@ public final class DeliveryMeter {
   private final List<DeliveryTotals> deliveries = new ArrayList<>();
 
   /**
-   * The costs of executed or given-up entries, by index, until the backward scan reaches the
-   * delivery that accepted them.
+   * The costs of the entries that were executed or recorded as failed, by index. They stay here
+   * until the backward scan reaches the delivery that accepted those entries.
    */
   private final NavigableMap<Long, DeliveryTotals> settled = new TreeMap<>();
 
@@ -63,8 +63,8 @@ public final class DeliveryMeter {
   }
 
   /**
-   * Adds a block's calls. The gas of a sender's calls that only add budget or references is divided
-   * evenly among that sender's other calls.
+   * Adds a block's calls. Some calls only add opcode budget or resource references to their group.
+   * Their gas is divided evenly among the same sender's other calls.
    */
   void addOlderBlock(List<InboxCall> calls) {
     Map<Address, Long> fillerGas = new HashMap<>();
@@ -91,8 +91,9 @@ public final class DeliveryMeter {
   }
 
   /**
-   * Attributes a call's gas to the entry that it executes or gives up, or else to the delivery that
-   * it accepts. One call can do both for a validator set update, and its gas then counts only once.
+   * Attributes a call's gas to the entry that the call executes or records as failed, or else to
+   * the delivery that it accepts. One call can both accept and execute a validator set update, and
+   * its gas then counts only once.
    */
   private void add(InboxCall call, long gas) {
     long uncounted = gas;
@@ -123,7 +124,10 @@ public final class DeliveryMeter {
         deliveries.stream().filter(one -> (one.messages() > 0) == hasMessages).toList());
   }
 
-  /** Measures the deliveries of a validator set within the newest {@code blocks}. */
+  /**
+   * Measures the deliveries that the members of a validator set have submitted within the newest
+   * {@code blocks}.
+   */
   public DeliveryCosts measure(AlgorandChain chain, Optional<NamedTable> set, long blocks)
       throws IOException {
     Set<Address> validators = accountsOf(set);

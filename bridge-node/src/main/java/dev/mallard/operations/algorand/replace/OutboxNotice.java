@@ -39,7 +39,10 @@ public record OutboxNotice(
         local.id(), remote, stream, reader.globals().settings().noticeSeconds(), local.time());
   }
 
-  /** Derives the notice from the stream's box and the Outbox's notice period. */
+  /**
+   * Derives the state of a validator set's announced replacement from the stream's box, and from
+   * the Outbox's notice period.
+   */
   public static OutboxNotice of(
       RsmId chain, RsmId remote, StreamBox stream, long noticeSeconds, Instant now) {
     long announcedAt = capped(stream.announcedAt());

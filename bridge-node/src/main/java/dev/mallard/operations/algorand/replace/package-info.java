@@ -1,4 +1,7 @@
-/** Algorand's operations for replacing a remote validator set after notice. */
+/**
+ * Algorand's operations for announcing the replacement of a remote validator set, and for replacing
+ * the set after the required waiting period.
+ */
 @NullMarked
 package dev.mallard.operations.algorand.replace;
 

@@ -113,8 +113,9 @@ public record TransferSearch(AlgorandChain chain, TokenReader tokens) {
             .sent(id, Optional.empty(), (location, _) -> location.transaction())
             .found()
             .orElse("");
-    // The record names only the account to refund. If another account sent the transfer, the ticket
-    // stands in for it, because the ticket begins with part of the sender's address.
+    // The TokenBridge's record names only the account to refund. If another account sent the
+    // transfer, the record's name (the ticket) is reported as the sender, because that name begins
+    // with part of the sender's address.
     Address owner = record.get().account();
     boolean isSender = TransferAccounts.isTicketOf(ticket, ShortAddresses.ofAccount(owner));
     return Optional.of(
@@ -126,8 +127,9 @@ public record TransferSearch(AlgorandChain chain, TokenReader tokens) {
   }
 
   /**
-   * Reads a sent transfer's record. The record moves to the payouts' boxes while its refund waits,
-   * and can move back between two reads, so the transfers are read once more at the end.
+   * Reads the TokenBridge's record of a sent transfer. While the transfer's refund waits, the
+   * record is among the payouts' boxes instead of the transfers' boxes. It can move back between
+   * the two look-ups, so the transfers' boxes are read once more at the end.
    */
   private Optional<TransferBox> record(BridgeAddress ticket) throws IOException {
     Optional<TransferBox> record = tokens.transfer(ticket);

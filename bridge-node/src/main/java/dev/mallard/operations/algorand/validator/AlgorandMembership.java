@@ -184,8 +184,9 @@ public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, Brid
                     throw new IOException("the bond has changed meanwhile: repeat the command");
                   }
                 }));
-    // The lease changes with the epoch, so it does not exclude every second payment. The label lets
-    // a repeated command find the first payment in its records.
+    // The Algorand lease changes with the epoch, so it cannot stop a second payment in a later
+    // epoch. The step therefore also gets a label, by which a repeated command finds the first
+    // payment in its records.
     return missing > 0 ? step.labelled("bond " + key.toHex()) : step;
   }
 

@@ -81,8 +81,9 @@ record EpochEnd(RegistryRules rules, RegistryState state, long now) {
   }
 
   /**
-   * Returns how much stake must have a recent heartbeat: over half of {@code counted}, and over 2/3
-   * of what remains of it without the validators that are excluded for long silence.
+   * Returns how much stake must have a recent heartbeat for the epoch to end. It must be over half
+   * of {@code counted}. It must also be over 2/3 of {@code counted} minus the stake that is
+   * excluded for having sent no heartbeat for too long.
    */
   private static long needed(long counted, Selection next) {
     long responsive = counted - next.silent();
