@@ -97,7 +97,8 @@ public final class AdminCalls {
    * the chains may have lost the evidence.
    *
    * @param standing returns the watchers' unresolved proofs of forgery in the stream from a chain
-   * @param acceptsUnchecked see {@link ReplacementCheck}
+   * @param acceptsUnchecked whether to replace a validator set even if the stream cannot be
+   *     compared with its source; see {@link ReplacementCheck}
    */
   public AdminCalls withProofs(
       IoFunction<Deployment, List<StandingProof>> standing, boolean acceptsUnchecked) {

@@ -60,7 +60,10 @@ public record CallNotes(String amounts, List<String> permanentEffects) {
     };
   }
 
-  /** Like {@link #read}, and also lists the payouts that the call would cancel now. */
+  /**
+   * Returns the notes on a call for a plan. Besides the facts that {@link #read} gives, they list
+   * the payouts that the call would cancel now.
+   */
   static CallNotes readForPlan(DeployedChain chain, String contract, byte[] data) {
     CallNotes notes = read(chain, contract, data);
     List<String> effects = new ArrayList<>(notes.permanentEffects());

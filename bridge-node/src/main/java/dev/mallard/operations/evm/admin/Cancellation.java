@@ -95,9 +95,10 @@ record Cancellation(List<String> effects, boolean coversFuture, boolean isRead) 
   }
 
   /**
-   * Refuses a range that matches no waiting payout: the call would only restart the notice period
-   * before a validator set can be replaced. A council's call executes later, so it may name the
-   * numbers of forged payouts that have yet to arrive, and then gets only a warning.
+   * Refuses to cancel a range of payout numbers that matches no waiting payout. The only effect
+   * would be to restart the waiting period before a validator set can be replaced. A council gets
+   * only a warning if the range includes future numbers: its call executes later, and forged
+   * payouts may get those numbers meanwhile.
    */
   void verifyRange(String subject, boolean isByCouncil, Consumer<String> warnings)
       throws IOException {

@@ -439,16 +439,17 @@ public final class CouncilClient {
               validator.chain().report("the council has recorded it as proposal " + number));
           return id.isPresent();
         };
-    // The council accepts the same proposal twice. If another transaction takes this one's nonce,
-    // that transaction must therefore be final before the proposal is sent again.
+    // The council does not refuse a duplicate proposal. So if another transaction takes the
+    // proposal's nonce, the proposal is sent again only once that other transaction is final.
     Work work =
         validator.confirmedTransaction(
             EncodedCall.toCouncil(council.contract(), contract -> contract.propose(target, bytes)),
             Contention.AWAIT_FINALITY,
             isProposed);
     String label = "propose " + target + " " + data;
-    // The history recognizes a repeated step by its label only for an hour, and only with the
-    // transaction's receipt. This check also looks for the open proposal on chain.
+    // The account's transaction history recognizes a repeated step by its label only for an hour,
+    // and only if the transaction's receipt is available. This check therefore also looks for the
+    // open proposal on chain.
     Step.Check isProposedEarlier =
         () ->
             validator.history().newest(label).filter(one -> !one.status().isOpen()).isPresent()

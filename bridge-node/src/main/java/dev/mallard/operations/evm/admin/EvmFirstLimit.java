@@ -75,8 +75,8 @@ public record EvmFirstLimit(DeployedChain to, TokenId id, BigInteger from) {
   }
 
   /**
-   * Simulates a wrapped token's registration, so that a council can vote on the registration and
-   * the rate limit at once.
+   * Returns the address that a wrapped token will have, by simulating its registration. The call
+   * that sets the rate limit needs that address, and a council can then vote on both calls at once.
    */
   private BridgeAddress predictAddress(Change.Call registration) throws IOException {
     try {

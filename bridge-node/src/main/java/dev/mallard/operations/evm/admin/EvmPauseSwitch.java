@@ -206,7 +206,10 @@ public final class EvmPauseSwitch {
     return end().filter(seconds -> seconds.compareTo(time) > 0).isPresent();
   }
 
-  /** Like {@link #pausedUntil}, but finds the end of a running pause on version 1 too. */
+  /**
+   * Returns the time at which the pause ends, in epoch seconds. Version 1 contracts do not expose
+   * that time, so for a running pause it is derived from their logs.
+   */
   private Optional<BigInteger> end() throws IOException {
     Optional<BigInteger> until = pausedUntil();
     if (until.isPresent() || !isPaused()) {

@@ -68,7 +68,10 @@ final class ProposalSelection {
             .reversed();
   }
 
-  /** Returns each validator's newest approvals, and the newest proposals with a quorum. */
+  /**
+   * Returns the ids of the newest proposals that each validator has approved, and of the newest
+   * proposals that enough stake has approved to start their timelock.
+   */
   private List<Long> backed(long oldest, Optional<BridgeAddress> voter) throws IOException {
     Map<BridgeAddress, NewestIds> approvals = new HashMap<>();
     var validators = chain.validators();

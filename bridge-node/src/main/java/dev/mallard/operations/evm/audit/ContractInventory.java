@@ -150,8 +150,9 @@ public final class ContractInventory {
 
     void addAll(Collection<BridgeAddress> wrappedTokens) throws IOException {
       ChainFile file = pinned.file();
-      // Unknown code with a newer version may be from a later release. But any contract can report
-      // such a version, so the code counts as unverified.
+      // If the contracts report a newer version than this program knows, their unknown code may be
+      // from a later release. But any contract can report a newer version, so the code counts as
+      // unverified rather than genuine.
       Status otherwise =
           ContractsVersion.CURRENT.isOlderThan(pinned.version())
               ? Status.UNVERIFIED

@@ -216,8 +216,9 @@ final class RouteHistory {
       }
       Optional<Payout> stored = pinned.read(route.payouts().waiting(delay.getKey()));
       if (stored.isEmpty()) {
-        // A rewind of the Inbox has voided this payout, which no event reports. Dropping its record
-        // lets the next audit read an older payout instead.
+        // The contract has no such payout, because a rewind of the Inbox after a forgery has undone
+        // it without an event. Dropping its record lets the next audit read an older payout
+        // instead.
         var _ = records.onEnded(delay.getKey());
         continue;
       }

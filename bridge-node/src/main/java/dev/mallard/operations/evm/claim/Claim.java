@@ -71,8 +71,8 @@ final class Claim {
               + " is blocked: the Inbox was rewound, and its cancellation must be delivered"
               + " again.");
     }
-    // The gas is limited only if the claim refunds a transfer, because only a refund runs untrusted
-    // code.
+    // The gas is limited only if settling the claim refunds a transfer. Only a refund runs
+    // untrusted code, that of the token or of the refund address.
     boolean paysRefund = !isForRefund && !sent.entry().has(OutboxEntry.SYSTEM);
     RefundGas limit = paysRefund ? gas : RefundGas.UNLIMITED;
     // Building the call needs a search of the logs. It is deferred, so that the search cannot delay

@@ -72,7 +72,10 @@ public record KeptEntries(WritableChain deployment) {
     return retry.isPresent() ? retry : Optional.of(retry("message " + id, message));
   }
 
-  /** Returns the retry of the genuine response, or else of the oldest refund that could be paid. */
+  /**
+   * Returns the retry of the stored response to the genuine message. Without such a response,
+   * returns the retry of the oldest stored response for which the TokenBridge would pay a refund.
+   */
   private Optional<Retry> response(KeptResponses responses) throws IOException {
     MessageId id = responses.id();
     Optional<LoggedEntry> genuine = responses.genuine(deployment.file().bridge());
@@ -232,7 +235,8 @@ public record KeptEntries(WritableChain deployment) {
             Inbox.ANSWERRECEIVED_EVENT,
             remote,
             BigInteger.valueOf(id.index()));
-    // The Inbox keeps no response that precedes its message, so older logs are not needed.
+    // The Inbox stores no response that arrives before its message was sent, so the search starts
+    // at the block that sent the message.
     Optional<SentSearch.Sent> sent = findSent(id);
     long sentIn = sent.map(SentSearch.Sent::block).orElse(answers.fromBlock());
     List<LoggedEntry> kept = new ArrayList<>();

@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The responses with one outgoing message's index that the sending contract failed to handle. There
- * can be several, because the other chain also answers forged messages, which have the indexes of
- * genuine ones.
+ * The stored responses to one outgoing message, which the sending contract failed to handle. There
+ * can be several: a forged message has the index of a genuine message, and the other chain responds
+ * to both.
  *
  * @param message the message, unless the RPC lacks its log
  * @param kept the responses that the Inbox stores for a retry and the other chain has sent, oldest

@@ -46,14 +46,15 @@ public record MessageClaims(WritableChain source) {
     Claimable claim =
         new Claim(source, message.cause().orElseThrow(), sent, /* isForRefund= */ false)
             .toClaimable(RefundGas.UNLIMITED);
-    // The follow-up hints are dropped. They are derived from the logs of a token refund, and a
-    // callback may log or send anything.
+    // The lines that normally describe a claim's result to the user are dropped. They are derived
+    // from the logs of a token refund, and a sender's callback may log or send anything.
     return claim instanceof Claimable.Due due ? new Claimable.Due(due.plan(), List::of) : claim;
   }
 
   /**
-   * Lists the open claims for messages to a chain. It plans none of them, because a claim runs the
-   * code of the message's sender without a gas limit, and any contract can open one.
+   * Lists the open claims for failed messages to a chain, without planning to settle them. Settling
+   * a claim runs the code of the message's sender without a gas limit, and any contract can send a
+   * message that opens a claim.
    */
   List<Claimable> list(RsmId destination, Set<Hash32> cancelled) throws IOException {
     Set<Hash32> subjects = new HashSet<>(cancelled);

@@ -13,10 +13,13 @@ import java.util.OptionalLong;
  * and the transfer's sender chooses both. Their code can therefore waste the payer's gas.
  */
 enum RefundGas {
-  /** For a message that the user has named, and for a claim that pays no refund. */
+  /**
+   * No gas bound. It applies to a message that the user has named, and to a claim that pays no
+   * refund.
+   */
   UNLIMITED,
 
-  /** For a refund that the command has found by itself. */
+  /** A gas bound, for a refund that the command has found without the user naming it. */
   LIMITED;
 
   /**

@@ -256,9 +256,9 @@ public final class ChainClient implements AutoCloseable {
   }
 
   /**
-   * Sends a load generator's transaction and returns its hash, without a record or a wait.
+   * Sends a load generator's transaction without recording or awaiting it, and returns its hash.
    *
-   * @throws IllegalStateException if the wallet's account needs records
+   * @throws IllegalStateException if the wallet may send only recorded transactions
    */
   public String send(Wallet from, String to, BigInteger valueWei, String data, long gas)
       throws IOException {
@@ -272,7 +272,7 @@ public final class ChainClient implements AutoCloseable {
     return hash.toHex();
   }
 
-  /** Deploys a contract of a test network, as {@link #transact} sends, and returns its address. */
+  /** Deploys a test network's contract without recording the transaction. Returns its address. */
   @SuppressWarnings("rawtypes") // web3j's encoder takes raw types.
   public String deploy(Wallet from, String binary, List<Type> arguments) throws IOException {
     return transact(from, "", BigInteger.ZERO, creationCode(binary, arguments))
@@ -315,9 +315,9 @@ public final class ChainClient implements AutoCloseable {
   }
 
   /**
-   * Estimates a transaction's gas. The result exceeds {@link StateGas#EXECUTION_GAS_MAX} only if
-   * the transaction fails with that much. Gas above it forms a reservoir for new state, from which
-   * third-party code could spend far more than the gas limit of its call.
+   * Estimates a transaction's gas. A call gets more than {@link StateGas#EXECUTION_GAS_MAX} only if
+   * it fails with that much. Under EIP-8037, further gas forms a reservoir that inner calls can
+   * spend on new state, so third-party code could use far more than the gas limit of its call.
    *
    * @param isReplacing whether the transaction takes the nonce of a pending one
    */
@@ -381,7 +381,9 @@ public final class ChainClient implements AutoCloseable {
     T load(String address, Web3j web3j, TransactionManager manager, ContractGasProvider gas);
   }
 
-  /** Sends a test network's native tokens, as {@link #transact} does, and returns the hash. */
+  /**
+   * Makes an unrecorded payment on a test network, waits until it is mined, and returns its hash.
+   */
   public String transfer(Wallet from, String to, BigInteger wei) throws IOException {
     return transact(from, to, wei, "0x").getTransactionHash();
   }

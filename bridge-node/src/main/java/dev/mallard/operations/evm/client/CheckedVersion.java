@@ -25,8 +25,9 @@ record CheckedVersion(BridgeAddress outbox, ContractsVersion version) {
   }
 
   /**
-   * Returns whether this cached version is valid for the Outbox at an address. "Unversioned" never
-   * is, because an Outbox that is not deployed yet also reads as unversioned.
+   * Returns whether this cached version is valid for the Outbox at an address. A cached
+   * "unversioned" result is never valid, because an Outbox that was not deployed yet also reads as
+   * unversioned.
    */
   boolean holdsFor(BridgeAddress address) {
     return outbox.equals(address) && !version.equals(ContractsVersion.UNVERSIONED);

@@ -123,7 +123,10 @@ public interface ContractViews {
     return tryRead(chain, BridgeAddress.ZERO, view);
   }
 
-  /** Like {@link #tryRead(ChainClient, View)}, from the given account. */
+  /**
+   * Calls a view that the contract may not implement, from the given account at the newest block.
+   * Returns empty if the call reverts or returns nothing.
+   */
   static <T> Optional<T> tryRead(ChainClient chain, BridgeAddress from, View<T> view)
       throws IOException {
     try {

@@ -441,7 +441,10 @@ public sealed class DeployedChain implements ContractViews, AutoCloseable
     return chain.events(contract.toHex(), event, List.of(topics)).since(file.deploymentBlock());
   }
 
-  /** Like {@link #events(BridgeAddress, Event, BigInteger...)}, for some kinds of payout events. */
+  /**
+   * Returns a query for the logs of some kinds of payout events since the deployment, filtered by
+   * their leading indexed arguments.
+   */
   public EventQuery events(PayoutReader payouts, List<PayoutEvent.Kind> kinds, long... topics) {
     List<List<Hash32>> filter = new ArrayList<>();
     filter.add(kinds.stream().map(PayoutEvent.Kind::topic).toList());

@@ -20,7 +20,10 @@ public final class Erc20Metadata {
         : readOrUnknown(deployment, token).format(units, "token " + token.toHex());
   }
 
-  /** Like {@link #read}, for display only: a faulty token must not block a payout or a recovery. */
+  /**
+   * Reads a token's metadata for display, and returns unknown metadata if that fails. A faulty
+   * token must not block a payout or a recovery.
+   */
   public static TokenMetadata readOrUnknown(DeployedChain deployment, BridgeAddress address) {
     try {
       return read(deployment, address);

@@ -76,9 +76,9 @@ public record EventQuery(ChainClient chain, LogSearch search, long fromBlock) {
   }
 
   /**
-   * Like {@link #newest(Predicate)}, for a log that is expected in or shortly before {@code
-   * lastBlock}. The search starts with that one block and requests ever wider ranges, because the
-   * widest range can hold megabytes of logs of a frequent event.
+   * Searches backwards for the newest log that satisfies the filter, when that log is expected in
+   * or shortly before {@code lastBlock}. The search starts with that one block and requests ever
+   * wider ranges, because the widest range can hold megabytes of logs of a frequent event.
    */
   public Optional<Log> newestNear(long lastBlock, IoFunction<Log, Boolean> filter)
       throws IOException {
@@ -97,8 +97,8 @@ public record EventQuery(ChainClient chain, LogSearch search, long fromBlock) {
   }
 
   /**
-   * Like {@link #newest(Predicate)}, with a predicate that may send RPC requests. If the predicate
-   * throws, the search ends with its exception.
+   * Searches backwards for the newest log that satisfies a predicate, which may send RPC requests.
+   * If the predicate throws, the search ends with its exception.
    */
   public Optional<Log> readBackUntil(IoFunction<Log, Boolean> isLast) throws IOException {
     return newest(fromBlock, chain.latestBlock(), isLast, startWait());

@@ -55,8 +55,9 @@ record EvmTransactions(
     Optional<UrgentNonces> urgent)
     implements TransactionPort<TransactionTemplate> {
   /**
-   * A transaction with the same hash as a recorded one gets a random gas limit, to change its hash.
-   * The limit is lowered by less than this amount, which the estimate's margin covers.
+   * The bound on how far a gas limit is lowered at random. A new transaction that would have the
+   * same hash as a recorded transaction gets a different gas limit, to change its hash. The gas
+   * estimate's margin covers the lowering.
    */
   private static final int GAS_VARIATION = 2_048;
 
@@ -179,9 +180,9 @@ record EvmTransactions(
     if (collisions <= LOWERINGS_MAX) {
       return collisions == 0 ? gas : gas - random.nextInt(1, GAS_VARIATION);
     }
-    // A chain that is often reset sees the same payment thousands of times, each of which needs its
-    // own gas limit. The balance must cover a higher limit, so the range doubles only with each
-    // further collision.
+    // On a chain that is often reset, the same payment may be recorded thousands of times, and each
+    // needs a different gas limit to get a different hash. The account's balance must cover a
+    // raised limit, so the range of raises starts small and doubles with each further collision.
     long range = (long) GAS_VARIATION << (collisions - LOWERINGS_MAX);
     return Math.min(gas + random.nextLong(1, range), chain.transactions().gasMax());
   }

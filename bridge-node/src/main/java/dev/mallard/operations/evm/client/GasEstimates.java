@@ -121,8 +121,9 @@ public final class GasEstimates {
                 + allowed
                 + " in a transaction: raise its block gas limit, or correct transaction-gas-max");
       }
-      // Some nodes estimate nothing for an account without funds. The node's gas cap is therefore
-      // blamed only if a small trial succeeds.
+      // The node's gas cap may be why the estimate failed, but some nodes estimate nothing at all
+      // for an account without funds. The gas cap is therefore reported only if the node can
+      // estimate a small trial transaction.
       if (simulated.isEmpty() && !canEstimate(gas) && canEstimate(0)) {
         throw refusal(
             name,

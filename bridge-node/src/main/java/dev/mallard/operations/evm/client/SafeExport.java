@@ -26,8 +26,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Writes calls as a batch file for Safe's Transaction Builder. A batch names no nonce and never
- * expires, so it is known not to have executed only while the Safe's nonce stays the same. The
- * Safe's nonce at the export is therefore stored as the slot of each call's record.
+ * expires, so it is known not to have executed only while the Safe's nonce stays the same. Each
+ * call's record therefore stores the nonce that the Safe had at the export.
  */
 record SafeExport(EvmTransactions port) implements ExportPort<TransactionTemplate> {
   /**

@@ -92,8 +92,9 @@ public record SentSearch(DeployedChain source, BigInteger destination) {
   }
 
   /**
-   * Like {@link #newest}, but starts at the end of the block that holds entry {@code index}, and
-   * fetches few logs if the match is close to it. Returns empty if the RPC lacks that entry.
+   * Searches backwards for the newest entry that satisfies the predicate, from the end of the block
+   * that holds entry {@code index}. It fetches few logs if the match is close to that block.
+   * Returns empty if the RPC lacks entry {@code index}.
    */
   public Optional<Sent> newestNear(long index, Predicate<Sent> filter) throws IOException {
     Optional<Sent> start = at(index);

@@ -67,8 +67,9 @@ public final class Wallet implements TransactionPort.Payer {
   private AccountHistory history = AccountHistory.none();
 
   /**
-   * The nonce that another transaction most recently took from one of this wallet's. It is below
-   * {@link #nonce} if the wallet's transaction was replacing a pending one.
+   * The nonce most recently lost to another transaction, which used it before this wallet's
+   * transaction was mined. It is below {@link #nonce} if the wallet's transaction was replacing a
+   * pending one.
    */
   private long takenNonce;
 
@@ -489,7 +490,10 @@ public final class Wallet implements TransactionPort.Payer {
     return new EvmTransactions(this, chain);
   }
 
-  /** See {@link TransactionPort#awaitPending}. */
+  /**
+   * Waits until the account's pending transactions are mined. The next transaction then tries
+   * {@link #nonce} first, so that it conflicts with any that another program has sent meanwhile.
+   */
   void awaitPending() throws IOException {
     isNoncePinned = true;
     String status = "waiting for a pending transaction of account " + address();

@@ -105,8 +105,9 @@ record WalletSending(EvmTransactions port, WalletRpc wallet, TransactionPort.Rec
       chain.report("the wallet has sent transaction " + hash.toHex());
       return hash;
     } catch (WalletRpc.ErrorResponse refused) {
-      // A payment is not dropped, and keeps its nonce: after a lost connection, the user may have
-      // declined only a duplicate of a request that the wallet has already sent.
+      // A request that the user has declined counts as dropped, unless it is a payment. A payment
+      // keeps its nonce: after a lost connection, the user may have declined only a duplicate of a
+      // request that the wallet has already sent.
       if (refused.isRejectedByUser()
           && recorded.status() == Status.SIGNED
           && recorded.kind() != TransactionRecord.Kind.PAYMENT) {

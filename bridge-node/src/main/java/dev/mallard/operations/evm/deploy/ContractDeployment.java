@@ -129,9 +129,9 @@ public record ContractDeployment(
   }
 
   /**
-   * Returns lines of text for the operator about the notice period and the limits on stake. The
-   * list is empty once the Outbox is deployed, because an earlier run may then have set different
-   * values.
+   * Returns lines of text for the operator about the waiting period before a remote validator set
+   * can be replaced, and about the limits on stake. The list is empty once the Outbox is deployed,
+   * because an earlier run may then have set different values.
    */
   public List<String> describeSafeguards() throws IOException {
     return deployment.isDeployed(deployment.file().outbox())
@@ -208,10 +208,10 @@ public record ContractDeployment(
   }
 
   /**
-   * Returns the steps that set the notice period and the limits on stake, and register the
-   * TokenBridge with the Outbox. They must run before {@code Outbox.setWriters}, which completes
-   * the deployment. After that call an epoch can begin and a chain can be connected, and those
-   * events freeze these settings.
+   * Returns the steps that set the waiting period before a remote validator set can be replaced,
+   * set the limits on stake, and register the TokenBridge with the Outbox. They must run before
+   * {@code Outbox.setWriters}, which completes the deployment. After that call an epoch can begin
+   * and a chain can be connected, and those events freeze these settings.
    */
   private List<Step> settings() {
     List<Step> steps = new ArrayList<>();

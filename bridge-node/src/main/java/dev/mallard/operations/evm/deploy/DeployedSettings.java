@@ -64,7 +64,8 @@ public record DeployedSettings(DeployedChain deployment) {
   }
 
   /**
-   * Returns whether the module reads the source, or is the adapter that is still to be deployed.
+   * Returns whether the registry's stake module takes the validators' weights from the given
+   * source. Also returns true if the module is an adapter contract that has yet to be deployed.
    */
   private boolean reads(StakeModule module, Source source) throws IOException {
     return source instanceof CustomSource custom
@@ -84,8 +85,9 @@ public record DeployedSettings(DeployedChain deployment) {
   }
 
   /**
-   * Checks that an interrupted run has not left a StakeRegistry without its adapter. A run that is
-   * not told the source would otherwise complete a deployment that no validator can ever join.
+   * Checks that an interrupted run has not left a StakeRegistry without the adapter contract from
+   * which it reads the validators' weights. A later run without the option that selects that
+   * adapter would otherwise complete a deployment that no validator can ever join.
    */
   public void requireNoMissingAdapter() throws IOException {
     if (deployment.isDeployed(deployment.file().registry())) {

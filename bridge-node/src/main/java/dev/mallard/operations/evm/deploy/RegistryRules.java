@@ -98,7 +98,10 @@ public record RegistryRules(
     return withStakingModule(bondMin, UNBONDING_MIN);
   }
 
-  /** Returns rules as {@link #withStakingModule} does, for an unbonding period of a day or more. */
+  /**
+   * Returns the rules for a test network with a staking module. Unlike {@link #withStakingModule},
+   * it accepts an unbonding period as short as one day.
+   */
   public static RegistryRules forTestNetwork(BigInteger bondMin, Duration unbonding) {
     if (unbonding.compareTo(TEST_UNBONDING_MIN) < 0) {
       throw new IllegalArgumentException(

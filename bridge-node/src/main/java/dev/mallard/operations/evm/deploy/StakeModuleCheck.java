@@ -145,7 +145,10 @@ final class StakeModuleCheck {
                 + " chain's validators: see docs/operate/STAKE.md"));
   }
 
-  /** Warns if the set of a chain on which nothing is staked is trusted for longer than usual. */
+  /**
+   * Warns if other chains trust the validator set of a permissioned chain, whose validators have no
+   * stake to lose, for longer than the default.
+   */
   private Optional<Finding> longTrust(Duration trusting) {
     if (trusting.compareTo(PERMISSIONED_TRUST) <= 0) {
       return Optional.empty();

@@ -73,9 +73,10 @@ public record CouncilVotes(EvmDeployment chain, CouncilClient council, Feedback 
   }
 
   /**
-   * Verifies a proposal before a vote, and also before its execution, because the chains can change
-   * during the timelock. Only for the execution can the user override a failed check. Otherwise
-   * validators who forged messages could block the Inbox's rewind by halting their chain.
+   * Verifies a proposal before a vote, and again before its execution, because the chains can
+   * change during the timelock. The user can override a failed check only for the execution.
+   * Without that override, validators who forged messages could halt their chain to make the check
+   * fail, and so block the Inbox's rewind.
    */
   private void verify(Proposal proposal, AdminCalls calls, Predicate<String> isAccepted)
       throws IOException {

@@ -51,8 +51,8 @@ public final class StakeSelection {
 
   /** Throws a usage error if the stake options are invalid on any chain. It reads no chain. */
   public void validate() {
-    // With any other source of stake, the chain may have no unbonding period at all. That is known
-    // only once the chain is read.
+    // The unbonding period is checked here only if the options select a staking module. With any
+    // other source of stake, only the chain can show whether it has an unbonding period.
     if (place == Place.STAKING_MODULE) {
       requireUsableUnbondingDays();
     }
@@ -99,7 +99,7 @@ public final class StakeSelection {
     }
   }
 
-  /** Returns the chosen source, or empty for bonds. */
+  /** Returns the chosen source of the validators' weights, or empty if they post bonds. */
   Optional<Source> source(Wallet payer) throws IOException {
     ChainClient chain = payer.chain();
     if (module != null) {

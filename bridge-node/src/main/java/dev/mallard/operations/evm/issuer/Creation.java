@@ -44,12 +44,18 @@ public record Creation(BridgeAddress creator, BridgeAddress firstOwner) {
     return Subject.of(pool).prove();
   }
 
-  /** Returns a route contract's creation, or adds the reason why it is not proven. */
+  /**
+   * Returns the proof that a release's constructor has created a route's contract. Without a proof,
+   * it returns empty and adds the reason to {@code findings}.
+   */
   static Optional<Creation> check(RouteEnd end, List<Finding> findings) {
     return Subject.of(end).check(findings);
   }
 
-  /** Returns a pool's creation, or adds the reason why it is not proven. */
+  /**
+   * Returns the proof that a release's constructor has created a gas pool. Without a proof, it
+   * returns empty and adds the reason to {@code findings}.
+   */
   static Optional<Creation> check(PoolEnd pool, List<Finding> findings) {
     return Subject.of(pool).check(findings);
   }

@@ -128,7 +128,10 @@ public record LinkedRoute(
     return Stream.concat(readFailures().stream(), provenErrors(correctable).stream()).toList();
   }
 
-  /** Returns the {@link #errors} without the {@link #readFailures}. */
+  /**
+   * Returns the errors that were found in the route's contracts and in their {@link RouteLink}s,
+   * without those that only say that a chain could not be read.
+   */
   List<String> provenErrors() {
     return provenErrors(Set.of());
   }
@@ -250,8 +253,8 @@ public record LinkedRoute(
   }
 
   /**
-   * Returns the {@link #successors}, and a sentence for each contract that still waits for its
-   * predecessor to hand over the token.
+   * Returns a sentence for each contract that has handed its token to a successor, and for each
+   * contract that still waits for its predecessor to hand over the token.
    */
   List<String> handOvers() {
     return Stream.concat(
@@ -298,7 +301,8 @@ public record LinkedRoute(
   }
 
   /**
-   * Returns a sentence for each contract whose creation is not proven.
+   * Returns a sentence for each contract that is not proven to have been created by a release's
+   * constructor.
    *
    * @param warnings gets a sentence for each contract whose issuer has changed
    */

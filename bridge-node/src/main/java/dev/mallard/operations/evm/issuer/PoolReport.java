@@ -64,8 +64,8 @@ public record PoolReport(
   }
 
   /**
-   * Like {@link #read(KnownChains, PoolEnd)}, but covers only the pool's counterparts on the chains
-   * that {@code isMeant} accepts.
+   * Reads a gas pool, and checks it against its counterparts on only those chains that {@code
+   * isMeant} accepts.
    */
   static PoolReport read(KnownChains chains, PoolEnd pool, Predicate<RsmId> isMeant)
       throws IOException {

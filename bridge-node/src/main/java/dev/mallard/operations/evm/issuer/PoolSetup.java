@@ -35,7 +35,10 @@ import org.web3j.abi.datatypes.Address;
  * another rate, and adds no funds. It only raises the gas limit with which purchases are paid out.
  */
 public final class PoolSetup {
-  /** The factor by which the rate may rise before the source's caps refuse the largest purchase. */
+  /**
+   * The factor by which the exchange rate may rise before the largest purchase costs more than the
+   * source's pool allows for one purchase.
+   */
   private static final BigInteger RATE_MARGIN = BigInteger.TWO;
 
   private static final int CAP_BITS = 128;
@@ -149,9 +152,9 @@ public final class PoolSetup {
   }
 
   /**
-   * Checks that the existing pools have the expected sponsors, and are linked with no other pool on
-   * each other's chain. The other pool's sponsor sets the price, and so could take all that the
-   * caps allow.
+   * Checks that the existing pools have the expected sponsors, and that neither is linked with a
+   * third pool on the other's chain. The sponsor of a third pool would set the price of purchases
+   * there, and so could take as much as the linked pool's payout limits allow.
    */
   private void verify() throws IOException {
     for (RsmId chain : deployed.keySet()) {
@@ -273,7 +276,8 @@ public final class PoolSetup {
 
   /**
    * Verifies the pools, and returns the missing steps of each, whether or not the account is its
-   * sponsor. The offer is the very last step, so it marks a sale as set up.
+   * sponsor. The source's offer of an exchange rate is the very last step, so an existing offer
+   * shows that the sale is set up.
    */
   public SequencedMap<PoolEnd, Plan> planSettings() throws IOException {
     verify();
@@ -287,8 +291,8 @@ public final class PoolSetup {
     Wallet payer = chains.wallet(destination.id(), key);
     List<Step> paying = new ArrayList<>(List.of(destination.link(payer, source)));
     PoolEnd.Caps present = destination.caps(source.id());
-    // The source's offer does not prove that the destination is set up, because a Safe can execute
-    // the source's batch first.
+    // An exchange rate in the source's pool does not prove that the destination's pool is set up,
+    // because a Safe can execute the source's batch first.
     if (offer.isEmpty() || (present.isZero() && destination.peer(source.id()).isEmpty())) {
       paying.add(destination.setCaps(payer, source.id(), request.caps()));
       paying.add(
@@ -308,8 +312,9 @@ public final class PoolSetup {
       selling.addAll(gas.set(seller, ArrivalTarget.atLeast(gas.needed())));
     }
     if (offer.isEmpty()) {
-      // If a sale in the opposite direction exists, the source's caps also bound that sale's
-      // payouts, so they must not be raised.
+      // The source's pool has one pair of limits, per purchase and per day, for the sales in both
+      // directions. If a sale in the opposite direction exists, raising them would let that sale
+      // pay out more, so they stay unchanged.
       if (destination.offer(source.id()).isEmpty()) {
         selling.add(source.setCaps(seller, destination.id(), priceCaps()));
       }

@@ -73,9 +73,10 @@ record RouteAdoption(
               + ". To continue that route, give its issuer with --issuer. To deploy another, add"
               + (" --accept " + SECOND_ROUTE));
     }
-    // A contract that has handed over its token, or still awaits it, is not reusable. It stays a
-    // candidate only if nothing else identifies an existing token's route, so that the command
-    // finds that route and refuses to continue it.
+    // A contract that has handed its token to a successor, or still awaits it from a predecessor,
+    // is not reusable. It stays a candidate only if the request is for an existing token, and the
+    // issuer has no contract in service for that token. The command then finds the contract's
+    // route, and refuses to continue it.
     if (!end.holdsExistingToken() || own.stream().anyMatch(RouteEnd::isInService)) {
       own.removeIf(one -> !one.isInService());
     }

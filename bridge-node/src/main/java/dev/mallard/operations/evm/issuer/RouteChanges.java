@@ -62,7 +62,10 @@ public record RouteChanges(RouteEnd end, Consumer<String> warnings) {
     }
   }
 
-  /** Plans to set the limit of each linked chain for which one is given. */
+  /**
+   * Plans to set the rate limit on the payouts from each connected chain for which {@code limits}
+   * has a capacity.
+   */
   public List<Step> setLimits(Wallet wallet, RouteRequest.Limits limits, LooseningCheck guard)
       throws IOException {
     List<Step> steps = new ArrayList<>();

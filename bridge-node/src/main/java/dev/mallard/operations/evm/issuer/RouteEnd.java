@@ -58,7 +58,8 @@ public record RouteEnd(
     if (custody.isEmpty()) {
       return Optional.empty();
     }
-    // An unreadable token of the issuer's counts as unknown, so that it cannot prevent a pause.
+    // If the issuer's own token cannot be read, its metadata counts as unknown. A faulty token must
+    // not prevent the route from being paused.
     BridgeAddress held = custody.get().token();
     TokenMetadata token =
         contract.hasOwnToken()
@@ -186,7 +187,10 @@ public record RouteEnd(
     return new Rate(limit.capacity(), limit.perSecond());
   }
 
-  /** Returns whether {@link #setLimit} would let another chain's messages cause more payouts. */
+  /**
+   * Returns whether the wanted rate limit would let another chain's messages cause more payouts
+   * than the present limit does.
+   */
   public boolean isLoosenedBy(RsmId remote, Rate wanted) throws IOException {
     return wanted.capacity().signum() > 0
         && !wanted.equals(rate(remote))

@@ -155,8 +155,8 @@ final class RouteLinking {
       return isFunded
           && (peer.isOf050() ? route.correctable().isEmpty() : mayOpen(route, end, peer));
     }
-    // Only one chain may lock the token. The contract therefore refuses to link the locking chain
-    // while a wrong link still marks another chain as locking.
+    // Only one chain may lock the token. If {@code peer} locks it, this contract refuses to link
+    // with {@code peer} while a wrong link still marks another chain as the locking chain.
     return peer.custody().mode() != RouteMode.LOCK
         || end.links().entrySet().stream()
             .noneMatch(one -> one.getValue().isLocking() && !one.getKey().equals(peer.id()));

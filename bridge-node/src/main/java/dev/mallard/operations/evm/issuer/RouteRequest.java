@@ -27,11 +27,11 @@ import java.util.function.Predicate;
  * The route that an issuer asks for.
  *
  * @param ends the chains that the command names
- * @param existing a route to which they are added
- * @param namedByAddress those of its contracts whose own address the user has given
- * @param name that of new tokens; empty for the existing token's
- * @param issuers without a value, the acting account
- * @param guardians like {@code verifiers}, zero for none
+ * @param existing the contracts of an existing route to which those chains are added
+ * @param namedByAddress the existing contracts whose own address the user has given
+ * @param name the name of newly created tokens; empty to use the existing token's name
+ * @param issuers each chain's issuer; a chain without a value gets the acting account
+ * @param guardians each chain's guardian; here and in {@code verifiers}, address zero means none
  * @param funds the balance in wei to which the guardian and the verifier are topped up
  */
 public record RouteRequest(
@@ -90,8 +90,9 @@ public record RouteRequest(
       PerChain<BridgeAddress> given,
       Function<RouteRoles, Optional<BridgeAddress>> holderIn)
       throws IOException {
-    // A contract that is not linked yet, and whose role was given for its chain alone, sets no
-    // default. A resumed first run thus ends with the same roles as an uninterrupted one.
+    // A new contract inherits the role from the route's existing contracts. A contract does not
+    // pass the role on if it is not linked yet and the user gave the role for its chain alone. A
+    // resumed first run thus ends with the same roles as an uninterrupted run.
     List<RouteEnd> ends =
         route.ends().stream()
             .filter(end -> !end.links().isEmpty() || !given.specific().containsKey(end.id()))

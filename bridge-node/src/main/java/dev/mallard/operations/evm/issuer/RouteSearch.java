@@ -148,8 +148,9 @@ public final class RouteSearch {
 
   /**
    * Returns whether a {@link RouteLink} that has carried no transfer names a contract outside its
-   * route. That is so if the named address is no token route, or if it does not link back and
-   * either is paired with another contract, or a different listed contract links back instead.
+   * route. That is so if the named address is no token route. It is also so if the named contract
+   * does not link back to {@code end}, and one of two things holds: it is paired with another
+   * contract on the chain of {@code end}, or a different listed contract on its chain links back.
    */
   private boolean isAstray(RouteEnd end, RsmId remote, RouteLink link) {
     if (link.isPermanent()) {

@@ -273,9 +273,9 @@ public record RouteSuccession(
   }
 
   /**
-   * Returns the counterparts with which transfers may be opened here. A contract that has never
-   * carried a transfer is left to {@code mallard route deploy}, which first checks that locked
-   * tokens back its supply.
+   * Returns the counterparts with which transfers may be opened while the route is being replaced.
+   * A contract that has never carried a transfer is left out. Only {@code mallard route deploy}
+   * opens it, after checking that locked tokens back its token's supply.
    */
   private Stream<RouteEnd> usedPeersOf(RouteEnd old) {
     return peersOf(old).stream()

@@ -20,7 +20,7 @@ public final class SetupSteps {
 
   private SetupSteps() {}
 
-  /** Lists a contract in its chain's file, unless it is listed. */
+  /** Adds a contract's address to its chain's file, unless the file already has it. */
   @FunctionalInterface
   public interface Recorder {
     void record(RsmId chain, BridgeAddress contract) throws IOException;

@@ -44,9 +44,9 @@ public record CancelledMessage(Sent sent, Optional<Hash32> cause, boolean isOpen
   }
 
   /**
-   * Returns the state of the message's claim. Returns empty if no claim is open, settled or
-   * expected; one is expected if the sender wants the outcome and the payload is too long for a
-   * response.
+   * Returns the state of the claim through which the message's sender learns of a failure, or empty
+   * if no claim is open, settled or expected. A claim is expected if the sender has asked for the
+   * outcome, and the payload is too long to be repeated in a response.
    */
   public Optional<ClaimState> state(int answeredBytesMax) {
     if (cause.isPresent()) {

@@ -129,8 +129,9 @@ public final class EvmDelivery {
   }
 
   private Delivery fetch(Position at, boolean isSimulated) throws IOException {
-    // Bundles are combined only up to the execution gas cap. Inner calls can spend gas above that
-    // cap on new state, beyond their own limits, which would change what the entries can do.
+    // Bundles are combined into one transaction only up to EXECUTION_GAS_MAX. Under EIP-8037, gas
+    // beyond that forms a reservoir that inner calls can spend on new state. An entry could then
+    // use more gas than its own limit, and have a different outcome.
     long gasMax = Math.min(chain.gasMax(), StateGas.EXECUTION_GAS_MAX);
     WorstCaseGas worstCase = worstCase();
     BundleFetch.Capacity capacity =

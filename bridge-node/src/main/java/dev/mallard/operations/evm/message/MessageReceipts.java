@@ -18,7 +18,6 @@ import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.EventLogs;
 import dev.mallard.operations.evm.client.SentSearch;
 import dev.mallard.operations.evm.client.SentSearch.Sent;
-import dev.mallard.operations.family.History;
 import dev.mallard.operations.family.History.GatewayResult;
 import dev.mallard.operations.family.model.guide.AnswerPayload;
 import dev.mallard.operations.family.model.guide.BridgeGuide;
@@ -107,8 +106,8 @@ public final class MessageReceipts {
   }
 
   /**
-   * Reads whether an ERC-7786 gateway has executed a message, as {@link History#gatewayResult}
-   * specifies.
+   * Reads the result of a message that was addressed to an ERC-7786 gateway. Returns empty if the
+   * delivery's transaction has no event of the gateway for that message.
    */
   public static Optional<GatewayResult> gatewayResult(
       DeployedChain destination, MessageId id, BridgeAddress address, Hash32 deliveredIn)

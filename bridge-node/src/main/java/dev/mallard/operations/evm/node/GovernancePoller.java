@@ -98,8 +98,8 @@ public final class GovernancePoller {
     Snapshot known = last;
     last = null;
     Snapshot current = known != null && isValid(known, chain) ? known : snapshot(chain);
-    // The result is cached only if all its warnings are of these kinds. Others change with time, or
-    // end with events that are not in EVENTS.
+    // The result is cached only if all its warnings are about weaknesses, proposals or prices.
+    // Other warnings change as time passes, or end with an event that a poll does not search for.
     if (current.governance().notices().stream()
         .allMatch(notice ->
             notice.kind() == Governance.Kind.WEAKNESS

@@ -111,7 +111,10 @@ public final class EvmDeployment implements OpenedChain {
     return (EvmDeployment) chains.open(file);
   }
 
-  /** Like {@link #in}, for a caller that reports a wrong chain id as a finding. */
+  /**
+   * Returns a command's deployment for an EVM chain file without checking the chain id, for a
+   * caller that reports a wrong id as a finding.
+   */
   public static EvmDeployment uncheckedIn(Chains chains, ChainFile file) throws IOException {
     return (EvmDeployment) chains.openUnchecked(file);
   }
@@ -194,9 +197,9 @@ public final class EvmDeployment implements OpenedChain {
   }
 
   /**
-   * Returns who can replace an expired remote validator set. That needs the administrators of both
-   * the Inbox and the Outbox, so the weaker one is reported: none, or else an externally owned
-   * account.
+   * Returns who can replace an expired remote validator set. A replacement needs the administrators
+   * of both the Inbox and the Outbox, so the weaker of the two is reported. A missing administrator
+   * is the weakest, followed by an externally owned account.
    */
   @Override
   public Administrator administrator() throws IOException {

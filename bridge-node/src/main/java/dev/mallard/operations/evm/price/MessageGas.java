@@ -25,16 +25,16 @@ public final class MessageGas {
   private static final int UNUSUAL_FACTOR = 2;
 
   /**
-   * The storage slots whose cost a failed message adds on the destination. It fills one slot
-   * outside its gas limit, and a second is counted for the higher cost of the delivery's other
-   * writes.
+   * The number of storage slots that are counted for a failed message on the destination, if a
+   * chain has raised the cost of storage. The failure fills one slot outside the message's gas
+   * limit. A second stands for the higher cost of the delivery's other writes.
    */
   private static final int FAILURE_SLOTS = 2;
 
   /**
-   * The storage slots whose cost a receipt adds on the source. A response that the sending contract
-   * fails to handle fills one slot, and an epoch's first fee fills two. A fourth is counted for the
-   * other writes.
+   * The number of storage slots that are counted for a receipt on the source, if a chain has raised
+   * the cost of storage. A response that the sending contract fails to handle fills one slot, and
+   * an epoch's first fee fills two. A fourth stands for the other writes.
    */
   private static final int RECEIPT_SLOTS = 4;
 

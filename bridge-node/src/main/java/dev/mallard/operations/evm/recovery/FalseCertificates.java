@@ -73,9 +73,9 @@ public final class FalseCertificates {
   }
 
   /**
-   * Like {@link #read(Divergence)}, but the signers of the deliveries that watchers have proven
-   * forged count as misbehaving too. They cannot be slashed if the source has since sent those same
-   * entries.
+   * Extracts the false certificates from the delivery transactions, and also counts as misbehaving
+   * the signers of the deliveries that watchers have proven forged. Those signers cannot be slashed
+   * if the source has since sent the same entries.
    */
   public static FalseCertificates read(Divergence divergence, List<StandingProof> proofs)
       throws IOException {

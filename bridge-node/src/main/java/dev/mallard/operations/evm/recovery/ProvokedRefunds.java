@@ -105,9 +105,10 @@ public record ProvokedRefunds(List<Long> inFlight, List<Payout> waiting, List<Ke
   }
 
   /**
-   * Returns the positions at which the responses would have logged a delayed payout. Version 1
-   * contracts do not record a payout's cause. But its event directly precedes the Inbox's event for
-   * the response, in a delivery and in a retry.
+   * Returns the log positions at which a delayed refund would appear if one of the given responses
+   * had caused it. Version 1 contracts do not record which entry caused a payout. But a delayed
+   * payout's event directly precedes the Inbox's event for the response, both in a delivery and in
+   * a retry.
    */
   private static Set<LogPosition> positionsOnVersion1(
       Divergence divergence, Collection<OutboxEntry> answers) throws IOException {

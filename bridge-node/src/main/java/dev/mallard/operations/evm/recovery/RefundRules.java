@@ -22,7 +22,10 @@ public record RefundRules(DeployedChain source, RsmId remote) {
    */
   private static final int REFUND_BYTES = 100;
 
-  /** Returns the tokens that a response names, unless its payload can never be refunded. */
+  /**
+   * Decodes the token transfer that a failure response repeats. Returns empty if the TokenBridge
+   * could never refund that payload.
+   */
   public Optional<TokenTransfer> tokens(AnswerPayload answer) {
     Bytes echo = answer.echo();
     return TokenTransfer.read(echo.slice(0, Math.min(echo.size(), REFUND_BYTES)))

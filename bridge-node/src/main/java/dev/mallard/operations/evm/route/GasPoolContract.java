@@ -213,7 +213,10 @@ public final class GasPoolContract implements GasPoolPort {
   /** Simulates how a gas pool pays a purchase that its peer has sold. */
   record PoolPayout(
       DeployedChain destination, BridgeAddress pool, RsmId source, GasPoolPort seller) {
-    /** See {@link GasPoolPort#requirePayout}. */
+    /**
+     * Throws a {@link Refusal} if a simulation shows that this pool would fail to pay out a
+     * purchase. The simulation has the gas that the selling pool gives a purchase.
+     */
     void require(Optional<BridgeAddress> recipient, BigInteger amount) throws IOException {
       Address account = new Address(recipient.orElse(ArrivalSimulation.NEW_ACCOUNT).toHex());
       // The last two fields are the buyer and the price. The payout ignores them, so they are

@@ -222,8 +222,9 @@ public final class RouteContract implements RoutePort {
         || successor().isPresent()) {
       return Optional.empty();
     }
-    // The funded total is read first, then the balance, then the payouts. In this order, a release
-    // or a top-up between the reads cannot inflate the new total that is asked for.
+    // The result asks the issuer to raise the route's total funding by what its balance lacks for
+    // the waiting payouts. The total is read first, then the balance, then the payouts. In this
+    // order, a release or a top-up between the reads cannot make the result too high.
     BigInteger funded = funded();
     BigInteger missing = balance().negate();
     for (Payout payout : waiting) {

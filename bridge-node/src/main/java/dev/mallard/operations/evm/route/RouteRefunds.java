@@ -90,8 +90,8 @@ public record RouteRefunds(WritableChain chain, BridgeAddress route) {
     }
     boolean isRecipient = isSame(payer.address(), payout.owner());
     var call = EncodedCall.toRoute(route, wrapper -> wrapper.releaseOrCancel(payout.key()));
-    // The call is simulated from an account for which it reverts only if the payout is not due, or
-    // is a refund.
+    // The simulation tests whether the payout can be cancelled at all. Its caller is chosen so that
+    // the call reverts only if the payout is not due yet, or is a refund.
     String probe = contract.isOf050() ? payer.address() : payout.owner();
     if ((!isRecipient && chain.chain().hasCode(payer.address()))
         || chain.chain().revertReason(probe, route.toHex(), call.data()).isPresent()) {

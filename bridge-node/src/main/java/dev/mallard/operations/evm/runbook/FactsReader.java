@@ -56,9 +56,10 @@ public record FactsReader(
   private static final Duration CLOCK_MARGIN = Duration.ofHours(1);
 
   /**
-   * Reads the facts. The validators who forged messages can act meanwhile, so the order matters.
-   * The validator set's expiry and the undelivered set update are read first, so that the history,
-   * read afterwards, covers all payouts and refunds up to that point.
+   * Reads the facts of the recovery. The validators who forged messages can act meanwhile, so the
+   * order matters. The expiry of the source's validator set, and any validator set update that the
+   * source has yet to receive, are read first. The stream's history is read afterwards, so that it
+   * covers all payouts and refunds up to those first reads.
    */
   public RecoveryFacts read() throws IOException {
     DeployedChain source = from.chain();

@@ -39,8 +39,9 @@ public final class SideReader {
           "renewTable");
 
   /**
-   * The choice among equal proposals changes only at multiples of this period. Otherwise one
-   * validator could split the votes, by making equal proposals that expire one after another.
+   * The period during which validators keep voting for the same proposal, if several propose the
+   * same call. Without it, one validator could split the votes by making duplicate proposals that
+   * expire one after another.
    */
   private static final Duration VOTING_PERIOD = Duration.ofDays(7);
 
@@ -88,7 +89,10 @@ public final class SideReader {
         proposals);
   }
 
-  /** Returns one proposal of each call: an approved one, or else the oldest that has time left. */
+  /**
+   * Chooses one council proposal for each distinct call: a proposal that is already approved, or
+   * else the oldest that will not expire before it can be approved and executed.
+   */
   private static List<RecoverySide.Proposal> proposals(
       CouncilClient council, Instant now, Optional<SetProposals> sets) throws IOException {
     List<CouncilClient.Pending> pending =
@@ -113,7 +117,8 @@ public final class SideReader {
       }
       CouncilClient.Proposal read = council.proposal(one.id());
       boolean hasQuorum = read.approved().stake().compareTo(read.quorum().stake()) >= 0;
-      // A new epoch's stakes can give a proposal its quorum, but only a vote starts its timelock.
+      // When a new epoch changes the stakes, a proposal's existing approvals can become enough. Its
+      // timelock still starts only with a further vote.
       boolean isUsable =
           hasQuorum
               ? read.readyAt()

@@ -79,8 +79,8 @@ public record StepPlanner(WritableChain chain) {
   }
 
   /**
-   * Refuses to resume payouts unless a second, independent listing of the payouts confirms that the
-   * forgery is contained.
+   * Refuses to resume payouts unless a second, independent check, which lists the payouts again,
+   * finds no reason to stay paused after the forgery.
    */
   private static Optional<Plan> requireContained(Optional<Plan> resumption, FactsReader stream)
       throws IOException {

@@ -53,8 +53,10 @@ public final class CoverageReader {
   }
 
   /**
-   * As {@link #ofRunningNodes}, but the coverage is also unknown if Besu's list of validators
-   * cannot be read. An audit warns of that separately, and must still make its other checks.
+   * Returns the share of the chain's stake whose bridge nodes are running, for an audit. Unlike
+   * {@link #ofRunningNodes}, it returns an unknown share instead of failing if Besu's list of
+   * validators cannot be read. An audit warns of that separately, and must still make its other
+   * checks.
    */
   public static StakeCoverage forAudit(DeployedChain deployment) throws IOException {
     try {
@@ -96,8 +98,8 @@ public final class CoverageReader {
   }
 
   /**
-   * Sums the stake that the keys' operators have now, which may differ from their weight in the
-   * set.
+   * Sums the stake that the bridge keys' operators have on the chain now. It may differ from their
+   * weight in the bridge's current validator set.
    */
   private static StakeCoverage of(
       Optional<StakeModule> module, DeployedChain deployment, List<BridgeAddress> keys)

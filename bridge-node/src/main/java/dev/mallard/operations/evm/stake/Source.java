@@ -37,12 +37,15 @@ public interface Source {
     return kind().description();
   }
 
-  /** Returns a noun phrase for those who can change the source's answers. */
+  /**
+   * Returns a noun phrase for the parties that can change which validators and weights this source
+   * reports.
+   */
   String controllers() throws IOException;
 
   /**
-   * Returns how long the chain holds stake that has stopped counting: zero on a chain where nothing
-   * is staked, and empty if it cannot be read.
+   * Returns the chain's unbonding period, for which it holds stake after an undelegation. It is
+   * zero on a chain where nothing is staked, and empty if it cannot be read.
    */
   Optional<Duration> unbonding() throws IOException;
 

@@ -71,8 +71,8 @@ public final class SourceTrial {
   }
 
   /**
-   * Returns warnings of an unconfirmed source, and of figures that the registry would accept, but
-   * that are probably wrong.
+   * Returns warnings if the RPC cannot confirm that the chain's consensus uses the source, or if
+   * the source reports figures that the registry would accept but that are probably wrong.
    *
    * @param registry the address that the StakeRegistry will have
    * @param weightMax the weight at which the registry caps a validator

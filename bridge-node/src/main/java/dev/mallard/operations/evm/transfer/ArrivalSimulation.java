@@ -20,10 +20,13 @@ import org.web3j.protocol.core.methods.response.EthEstimateGas;
  * Simulates the call with which the Inbox would execute an entry, with that entry's gas.
  *
  * <p>The simulation is an {@code eth_call} from the Inbox's address, which every client supports.
- * Unlike the Inbox's own call it pays intrinsic gas, so it gets that much more. Its gas always
- * stays far below 2^24, because inner calls can spend gas above that on new state, which would hide
- * a shortage. It never relies on {@code eth_estimateGas} for the entry, because Besu ignores the
- * gas bound there.
+ * Unlike the Inbox's own call it pays intrinsic gas, so it gets that much more.
+ *
+ * <p>Its gas limit stays far below 2^24. Under EIP-8037, gas beyond that forms a reservoir that
+ * inner calls can spend on new state, so an entry with too little gas could seem to succeed.
+ *
+ * <p>It never relies on {@code eth_estimateGas} for the entry, because Besu ignores the gas bound
+ * there.
  *
  * @param sender the entry's sender on the source chain
  * @param contract the entry's recipient

@@ -69,9 +69,10 @@ record BridgePayout(
         return List.of(); // The pause and the limit have their own warnings.
       }
       Optional<Refused> plain = refusal(amount, recipient());
-      // If the plain payout succeeds, the call is what fails. The same holds if the plain payout is
-      // refused only for its recipient: a token's contract may receive a transfer with a call, but
-      // not one without.
+      // The transfer was refused, so it was simulated again without its call of the recipient. If
+      // that succeeds, the call is what fails. The call is also at fault if the second simulation
+      // is refused only for its recipient, because a token's own contract may receive a transfer
+      // with a call, but not a transfer without.
       if (plain.isEmpty() || plain.get().error().equals(RECIPIENT_NOT_ALLOWED)) {
         return List.of(
             plain.equals(Optional.of(refused))

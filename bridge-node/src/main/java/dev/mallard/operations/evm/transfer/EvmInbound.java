@@ -66,9 +66,9 @@ record EvmInbound(
 
   /**
    * Returns whether the TokenBridge would call the recipient, as {@code TokenBridge._isCalled}
-   * decides. Extra gas without data does not call an EOA that gets an original ERC-20 token: it is
-   * meant for a token that is expensive to move. If the request names no recipient, it may be a
-   * contract.
+   * decides. A transfer with extra gas but no data makes no call if it pays an ERC-20 token on its
+   * origin chain to an EOA. The extra gas then serves a token that is expensive to move. If the
+   * request names no recipient, the recipient is assumed to be a contract.
    */
   private boolean isCalled(TransferRequest request, Outbound sent) throws IOException {
     return request.isCall()

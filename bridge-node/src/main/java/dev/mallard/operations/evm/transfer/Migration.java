@@ -49,9 +49,9 @@ public final class Migration {
   private static final long CALL_GAS = 700_000;
 
   /**
-   * The most gas that an entry can give the Migrator's call if the old bridge's payouts are set to
-   * their highest gas limit. It covers the worst case of {@link #CALL_GAS} under the Amsterdam
-   * fork, where the payout and the call fit into 850,000.
+   * The upper bound on the gas of the Migrator's call. It is what an entry has left if the old
+   * bridge gives its payouts their highest gas limit. That still covers the worst case under the
+   * Amsterdam fork, where the payout and the call together fit into 850,000 gas.
    */
   private static final long CALL_GAS_MAX = 1_400_000;
 

@@ -69,7 +69,8 @@ public final class OverdueCheck {
     try {
       long older = Math.max(0, head.block() - SEARCHED_BLOCKS);
       long newer = head.block() + 1;
-      // The steps grow from the newest block, because older ones may be pruned.
+      // Search for the last block at that time, in doubling steps back from the newest block. A
+      // plain bisection would start at an old block, which the RPC may have pruned.
       for (long step = 1; newer - older > 1; step *= 2) {
         long probe = Math.max(newer - step, (older + newer) / 2);
         if (head.timeOf(probe).getEpochSecond() > seconds) {

@@ -40,7 +40,10 @@ public final class TransferPayout {
     return delay.isEmpty() ? new PayoutStatus(State.PAID, "") : ofDelay(deployment, delay.get());
   }
 
-  /** Like {@link #read}, as the message index stores it. Returns empty for an unknown state. */
+  /**
+   * Reads the payout state of an executed transfer, in the form that the message index stores.
+   * Returns empty if the state is unknown.
+   */
   public static Optional<TransferDelay> record(
       DeployedChain deployment, MessageId id, String transaction) throws IOException {
     List<Log> logs = logsOf(deployment, transaction);
@@ -90,8 +93,9 @@ public final class TransferPayout {
     BigInteger source = BigInteger.valueOf(id.stream().source().value());
     int undone = 0;
     long before = 0;
-    // A rewind's first log has the entry count from which it starts, so each drop between two
-    // consecutive logs is a range of undone entries.
+    // Each log of a rewind holds an entry count, and a rewind's first log holds the count from
+    // which it starts. So wherever the count drops from one log to the next, the entries between
+    // the two counts were undone.
     for (Log log :
         deployment.events(deployment.file().inbox(), Inbox.UNWOUND_EVENT, source).all()) {
       long count = InboxReader.UNWOUND.decode(log);
