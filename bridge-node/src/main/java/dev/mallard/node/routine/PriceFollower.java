@@ -28,7 +28,8 @@ final class PriceFollower {
 
   /**
    * How long gas prices or exchange rates may be unavailable before this validator revokes its
-   * approvals of price proposals. It sends no council transaction meanwhile.
+   * approvals of price proposals. Until then it does not vote on the price, unless the replacement
+   * of a validator set has been announced.
    */
   static final Duration GRACE = Duration.ofHours(1);
 

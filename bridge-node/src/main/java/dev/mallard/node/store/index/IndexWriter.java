@@ -147,7 +147,7 @@ public interface IndexWriter {
 
   /**
    * Indexes consecutive entries that fill a gap. They are listed and pruned by their age. Entries
-   * that are stored already, or lie below {@code Coverage.floor}, are skipped.
+   * that are stored already, or are below {@code Coverage.floor}, are skipped.
    *
    * @param chainMillis the time of the block that sent or delivered them, or 0 if it is unknown. It
    *     only orders the messages, and records no stage

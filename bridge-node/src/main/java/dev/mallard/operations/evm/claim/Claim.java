@@ -29,7 +29,8 @@ import java.util.Optional;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
 /**
- * Settles one open claim: the right to a refund for a genuine transfer whose payout was cancelled.
+ * Settles one open claim for a cancelled payout. That refunds a transfer, tells a message's sender
+ * that it failed, resends a system entry, or asks the remote chain to confirm a cancelled refund.
  * It does so by proving that this chain's Outbox sent the entry that the claim refers to ([DLV-6]).
  * An instance is used once.
  */

@@ -23,8 +23,8 @@ enum RefundGas {
   LIMITED;
 
   /**
-   * The gas that the Inbox requires to be available for every claim or retry, however little is
-   * used. It equals the contract's {@code RETRY_GAS}.
+   * The gas that the Inbox requires to be available whenever a claim or retry calls an application,
+   * however little is used. It equals the contract's {@code RETRY_GAS}.
    */
   private static final long RETRY_GAS = 2_000_000;
 

@@ -155,8 +155,8 @@ final class Exports {
         }
         journal.settle(place, found);
         hasFoundExecution |= found.status() == Status.EXECUTED;
-        // Collecting signatures can take days, so the transaction is treated as sent just now. Its
-        // step then counts as done, however long ago it was exported.
+        // Collecting signatures can take days, so the transaction is treated as sent just now. If
+        // it has executed, its step then counts as done, however long ago it was exported.
         labelled.note(run, found.sentAt(clock.millis()));
       } else if (discards(port, found)) {
         journal.settle(place, found.with(Status.DROPPED));

@@ -38,8 +38,8 @@ final class Journal {
   private boolean isUnwritable;
 
   /**
-   * The position of a transaction in the record of a run: that run's key, and the transaction's
-   * index.
+   * The position of a transaction in a record that this run holds: the record's key, and the
+   * transaction's index.
    */
   record Place(String key, int index) {}
 

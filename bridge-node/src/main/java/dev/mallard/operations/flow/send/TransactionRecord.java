@@ -66,7 +66,7 @@ public record TransactionRecord(
      */
     REVERTING("has reverted in a block that is not final"),
     /**
-     * The transaction can no longer execute. Whether it did is not looked up, because it has no
+     * The transaction can no longer execute. Whether it did need not be known, because it has no
      * label: the chain's state shows whether its step is done.
      */
     LAPSED("is no longer pending"),

@@ -370,7 +370,7 @@ final class ChangeWriter {
     /**
      * Compares one batch of a snapshot with the local keys. Writes of leased keys, and changes that
      * were too long to replicate, always count as needed. The batch must be in ascending key order,
-     * and all its keys must lie under one shared prefix.
+     * and all its keys must be under one shared prefix.
      */
     static PageDiff of(Sharing sharing, Rules rules, List<Change> page) throws IOException {
       NavigableMap<Key, Change> byKey = new TreeMap<>();

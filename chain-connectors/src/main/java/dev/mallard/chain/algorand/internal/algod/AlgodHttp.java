@@ -120,7 +120,7 @@ final class AlgodHttp {
           throw failure;
         }
       } catch (AlgodException.Malformed _) {
-        // The response was cut off or stale, so the request is repeated below.
+        // The response was truncated or stale, so the request is repeated below.
       }
     }
     return exchange(request, ofAnyRound);
