@@ -81,7 +81,7 @@ public record IndexedPayouts(Optional<BridgeAddress> bridge, List<BridgeAddress>
   }
 
   /**
-   * Returns whether a payout event's entry index is a positive {@code long}. An invalid index is no
+   * Returns whether a payout event's entry index is positive and below 2^63. An invalid index is no
    * fault of the endpoint: older contracts pay or delay a refund for any index that a Byzantine
    * remote chain names.
    */
