@@ -13,6 +13,7 @@ import java.util.Optional;
 public interface AccountHistory {
   /** Returns the history of an account without records. */
   static AccountHistory none() {
+    /** The history of an account that has no records. */
     record None() implements AccountHistory {}
     return new None();
   }
