@@ -60,7 +60,7 @@ public record AlgorandWallet(
    * Creates a wallet that sends only through a command's executor, which records each transaction.
    */
   public AlgorandWallet(Algod algod, Bytes32 genesisHash, Signer signer) {
-    this(algod, genesisHash, signer, /* maySendUnrecorded= */ false, AccountHistory.none());
+    this(algod, genesisHash, signer, /* maySendUnrecorded= */ false, AccountHistory.NONE);
   }
 
   /** Returns a key's address, or fails if it has no Algorand account. */
@@ -75,7 +75,7 @@ public record AlgorandWallet(
   /** Returns the account that a key acts as. */
   public static AlgorandWallet of(Algod algod, Bytes32 genesisHash, AccountKey key) {
     return new AlgorandWallet(
-        algod, genesisHash, signerOf(key), key instanceof UnrecordedKey, AccountHistory.none());
+        algod, genesisHash, signerOf(key), key instanceof UnrecordedKey, AccountHistory.NONE);
   }
 
   /** Returns a key's signer. A secp256k1 key signs through a logic signature ([AVM-1]). */

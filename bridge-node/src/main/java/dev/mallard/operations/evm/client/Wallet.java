@@ -64,7 +64,7 @@ public final class Wallet implements TransactionPort.Payer {
   private final ChainClient chain;
   private final AccountKey key;
   private BigInteger nonce;
-  private AccountHistory history = AccountHistory.none();
+  private AccountHistory history = AccountHistory.NONE;
 
   /**
    * The nonce most recently lost to another transaction, which used it before this wallet's

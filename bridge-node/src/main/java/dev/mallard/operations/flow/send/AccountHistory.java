@@ -11,12 +11,8 @@ import java.util.Optional;
  * makes no request. The default methods describe an account without records.
  */
 public interface AccountHistory {
-  /** Returns the history of an account without records. */
-  static AccountHistory none() {
-    /** The history of an account that has no records. */
-    record None() implements AccountHistory {}
-    return new None();
-  }
+  /** The history of an account without records. */
+  AccountHistory NONE = new AccountHistory() {};
 
   /** Returns the transaction with which an earlier run has executed the labelled step. */
   default Optional<TransactionRecord> executed(String label) {

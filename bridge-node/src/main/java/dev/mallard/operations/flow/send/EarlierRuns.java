@@ -9,7 +9,7 @@ import java.io.IOException;
 @FunctionalInterface
 public interface EarlierRuns {
   /** Finds no earlier runs. It is for code that only reads or previews, and for test networks. */
-  EarlierRuns NONE = _ -> AccountHistory.none();
+  EarlierRuns NONE = _ -> AccountHistory.NONE;
 
   /**
    * Finds out what became of the transactions that the runs have sent from an account, and finishes

@@ -164,7 +164,7 @@ public final class Executor implements AutoCloseable {
   public AccountHistory history(Plan.Payer payer) throws IOException {
     return payer instanceof TransactionPort.Payer wallet
         ? repeats.resolve(wallet.port())
-        : AccountHistory.none();
+        : AccountHistory.NONE;
   }
 
   /** Labels a plan's last steps, so that a repeat skips those that have executed. */

@@ -102,7 +102,7 @@ final class FundingTest {
             Bytes32.ZERO,
             TestKey.of("owner").account(),
             /* maySendUnrecorded= */ true,
-            AccountHistory.none());
+            AccountHistory.NONE);
     return new AlgorandMembership(new AlgorandChain(file, algod), owner, NODE.address())
         .planFunding(NODE.address(), BigInteger.valueOf(TARGET));
   }
